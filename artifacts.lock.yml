@@ -192,6 +192,26 @@ artifacts:
         packages: [conntrack, ipset, iptables, nftables]
         links: *iptables
 
+  # Enforces network policies, at sites that say site_network_policies.
+  kube-network-policies:
+    version: 0.8.0
+    build:
+      programs:
+        netpol: sigs.k8s.io/kube-network-policies/cmd
+      modules:
+        sigs.k8s.io/kube-network-policies: v{version}
+      # Packets come to it by the target NFQUEUE, which kernels without nft_queue have, too. The bytes are a struct xt_NFQ_info_v3.
+      edit:
+        sigs.k8s.io/kube-network-policies/pkg/networkpolicy/controller.go:
+          '"github.com/google/nftables/expr"': '"github.com/google/nftables/expr"; "github.com/google/nftables/xt"'
+          "expr.Queue{Num: uint16(c.config.QueueID)}": >-
+            expr.Target{Name: "NFQUEUE", Rev: 3, Info: &xt.Unknown{byte(c.config.QueueID), byte(c.config.QueueID >> 8), 1, 0, 0, 0, 0, 0}}
+          "queue.Flag = expr.QueueFlagBypass": "(*queue.Info.(*xt.Unknown))[4] = 1"
+    images:
+      kube-network-policies:
+        reference: registry.k8s.io/networking/kube-network-policies:v{version}
+        programs: [netpol]
+
   metrics-server:
     version: 0.9.0
     build:

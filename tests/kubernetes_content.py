@@ -29,6 +29,7 @@ HOSTS = {
 IMAGES = {name: f"registry.example.org/{name}:v1" for name in ("kube-proxy", "coredns", "flannel", "metrics-server")}
 #: All that a site can declare.
 EVERYTHING: Object = {
+    "site_network_policies": True,
     "kubernetes_content_region": "north",
     "kubernetes_content_pools": {
         "application": {

@@ -37,10 +37,6 @@ def test_each_zone_has_a_name_server(cluster: Cluster) -> None:
     assert zones == {"a", "b", "c"}
 
 
-def test_verify_says_that_policies_have_no_effect(cluster: Cluster) -> None:
-    assert "flannel does not enforce network policies" in good(cluster.play("verify"))
-
-
 # A node's credentials, and a name that is not the node's.
 FOREIGN = """
 cd /tmp && openssl req -new -newkey ec -pkeyopt ec_paramgen_curve:prime256v1 -nodes -keyout /dev/null \

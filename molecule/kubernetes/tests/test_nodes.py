@@ -16,7 +16,7 @@ from tests.waiting import eventually
 
 KUBECTL = "kubectl --kubeconfig /etc/kubernetes/admin.conf"
 #: What the lock file has for nodes; other services have the rest.
-PROGRAMS = "cni-plugins,containerd,coredns,etcd,flannel,kubernetes,metrics-server,pause"
+PROGRAMS = "cni-plugins,containerd,coredns,etcd,flannel,kube-network-policies,kubernetes,metrics-server,pause"
 
 
 def test_the_balancer_serves_its_own_node_alone(lab: RunningLab) -> None:

@@ -90,6 +90,15 @@ def without(source: str, imports: Sequence[str], name: str) -> str:
     return source
 
 
+def edited(source: str, changes: Mapping[str, str], name: str) -> str:
+    """A source with other texts in the place of some, wherever they stand. Raises Failed when one is not in it."""
+    for old, new in changes.items():
+        if old not in source:
+            raise Failed(f"{name}: does not contain `{old}`, which `edit` names; correct the lock file")
+        source = source.replace(old, new)
+    return source
+
+
 def ready(go: str) -> str:
     """See that the pinned Go builds here; the version as `go` gives it, such as go1.26.8.
 
@@ -142,7 +151,7 @@ def build(artifact: Artifact, architecture: str, work: Path, output: Path) -> No
     if not packages:
         return
     (work / "go.mod").write_text(module(recipe, artifact), encoding="utf-8")
-    _omit(recipe, work, environ)
+    _change(recipe, work, environ)
     # Go names a program after its package's path; two of one name would be built one over the other.
     for program, package in _renamed(packages).items():
         _run(command(recipe, artifact, [package], str(output / program)), work, environ)
@@ -168,13 +177,13 @@ def _renamed(packages: Mapping[str, str]) -> dict[str, str]:
     }
 
 
-def _omit(recipe: Build, work: Path, environ: Mapping[str, str]) -> None:
-    """Let the module use copies of others, whose sources lack what they are to omit.
+def _change(recipe: Build, work: Path, environ: Mapping[str, str]) -> None:
+    """Let the module use copies of others, whose sources are as `omit` and `edit` say.
 
     What is in Go's module cache is checked when it is downloaded, and can't be overlaid by `go build -overlay`.
     """
     copies: dict[str, Path] = {}
-    for name, imports in recipe.omit.items():
+    for name in dict.fromkeys([*recipe.omit, *recipe.edit]):
         owner = max((module for module in recipe.modules if name.startswith(f"{module}/")), key=len, default=None)
         if owner is None:
             raise Failed(f"{name}: in none of the modules of the lock file's entry")
@@ -186,7 +195,10 @@ def _omit(recipe: Build, work: Path, environ: Mapping[str, str]) -> None:
             for directory in (copies[owner], *(path for path in copies[owner].rglob("*") if path.is_dir())):
                 directory.chmod(0o755)  # the module cache is read-only
         source = copies[owner] / name.removeprefix(f"{owner}/")
-        source.write_text(without(source.read_text(encoding="utf-8"), imports, name), encoding="utf-8")
+        if not source.is_file():
+            raise Failed(f"{name}: no such file in this version of {owner}; correct the lock file")
+        text = without(source.read_text(encoding="utf-8"), recipe.omit.get(name, ()), name)
+        source.write_text(edited(text, recipe.edit.get(name, {}), name), encoding="utf-8")
     with (work / "go.mod").open("a", encoding="utf-8") as file:
         file.writelines(f"replace {owner} => ./{copy.name}\n" for owner, copy in copies.items())
 

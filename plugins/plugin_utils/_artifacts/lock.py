@@ -53,6 +53,7 @@ class Build:
     stamps: Mapping[str, str]
     omit: Mapping[str, Sequence[str]]
     sha256: Mapping[str, str]
+    edit: Mapping[str, Mapping[str, str]] = field(default_factory=dict)
 
     def own(self) -> list[str]:
         """The directories of programs that are part of this collection."""
@@ -139,7 +140,9 @@ class Artifact:
             for file in files
             if not file.name.endswith("_test.go") and "testdata" not in file.parts  # which Go leaves out of programs
         }
-        return {**vars(build), "sha256": None, "sources": sources}
+        # An empty `edit` is no part of a key: mirrors of releases that don't know it stay valid.
+        recipe = {name: value for name, value in vars(build).items() if name != "edit" or value}
+        return {**recipe, "sha256": None, "sources": sources}
 
 
 @dataclass(frozen=True)
@@ -278,6 +281,7 @@ def _artifact(name: str, entry: Mapping[str, Any], go: str) -> Artifact:
             stamps=build.get("stamps", {}),
             omit=build.get("omit", {}),
             sha256=build.get("sha256", {}),
+            edit=build.get("edit", {}),
         )
         if build
         else None,

@@ -35,7 +35,10 @@ kubernetes_content_cni_objects: []
 # Whether kube-proxy runs; not where the network plugin does its work.
 kubernetes_content_kube_proxy: true
 
-# Whether what connects pods enforces network policies. flannel does not, and of a site's own network nobody knows; `verify` says so.
+# Whether kube-network-policies runs, and enforces network policies. Say that with `site_network_policies: true` for all hosts, so that nodes get its image.
+kubernetes_content_network_policies: "{{ site_network_policies | default(false) }}"
+
+# Whether a plugin of the site's own enforces them. Where nothing does, `verify` says so.
 kubernetes_content_enforces_policies: false
 
 # UDP port of vxlan.

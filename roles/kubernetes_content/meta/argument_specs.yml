@@ -60,6 +60,11 @@ argument_specs:
         description: Whether kube-proxy runs. Some network plugins do its work.
         type: bool
         default: true
+      kubernetes_content_network_policies:
+        description: 'Whether kube-network-policies runs, and enforces network policies. Say that with `site_network_policies:
+          true` for all hosts, so that nodes get its image.'
+        type: bool
+        default: false
       kubernetes_content_enforces_policies:
         description: Whether the network plugin enforces NetworkPolicies. flannel does not. Say true for a plugin that does;
           verify warns otherwise.
@@ -119,12 +124,12 @@ argument_specs:
         elements: dict
         default: []
       kubernetes_content_namespaces:
-        description: 'Namespaces by their names, each with: labels, access (groups of people by the ClusterRole that they have
-          there), pod_security (enforce baseline, audit and warn restricted), quota (what a ResourceQuota calls hard), limits (of
-          containers, as a LimitRange has them), deny (true: traffic that nothing allows is denied, but for questions to the name
-          server), allow (specifications of NetworkPolicies by their names), disruption_budgets (of PodDisruptionBudgets) and
-          autoscalers (of HorizontalPodAutoscalers by the name of the Deployment; they keep CPU at 70 % and memory at 80 % of what
-          pods request, if metrics says nothing else).'
+        description: 'Namespaces by their names, each with: labels, access (groups of people by the ClusterRole that they
+          have there), pod_security (enforce baseline, audit and warn restricted), quota (what a ResourceQuota calls hard),
+          limits (of containers, as a LimitRange has them), deny (true: traffic that nothing allows is denied, but for questions
+          to the name server), allow (specifications of NetworkPolicies by their names), disruption_budgets (of PodDisruptionBudgets)
+          and autoscalers (of HorizontalPodAutoscalers by the name of the Deployment; they keep CPU at 70 % and memory at
+          80 % of what pods request, if metrics says nothing else).'
         type: dict
         default: {}
       kubernetes_content_access:

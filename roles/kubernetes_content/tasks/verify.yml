@@ -32,9 +32,9 @@
 - name: Say what enforces network policies
   ansible.builtin.debug:
     msg: >-
-      {{ 'flannel does not enforce network policies: they have no effect' if kubernetes_content_cni == 'flannel'
+      {{ 'flannel does not enforce network policies: they have no effect without site_network_policies: true' if kubernetes_content_cni == 'flannel'
       else "nobody says that the site's own network enforces network policies (kubernetes_content_enforces_policies)" }}
-  when: not kubernetes_content_enforces_policies | bool
+  when: not (kubernetes_content_network_policies | bool or kubernetes_content_enforces_policies | bool)
   run_once: true
 
 - name: Make sure that nothing is wrong

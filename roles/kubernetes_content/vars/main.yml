@@ -19,6 +19,7 @@ __kubernetes_content_site: >-
 __kubernetes_content_set: holdfast-base
 __kubernetes_content_manifests: >-
   {{ ['coredns'] + (['kube-proxy'] if kubernetes_content_kube_proxy | bool else []) + (['flannel'] if kubernetes_content_cni == 'flannel' else [])
+     + (['kube-network-policies'] if kubernetes_content_network_policies | bool else [])
      + (['metrics-server'] if kubernetes_content_metrics_replicas | int else []) + (['metrics'] if [kubernetes_content_metrics_tokens] | flatten else []) }}
 __kubernetes_content_files: "{{ __kubernetes_content_manifests | map('regex_replace', '^(.*)$', '_content/\\1.yml.j2') }}"
 __kubernetes_content_objects: >-

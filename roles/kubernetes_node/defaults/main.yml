@@ -25,7 +25,7 @@ kubernetes_node_kubelet_port: "{{ lookup('holdfast.platform.port', 'kubernetes_n
 # -------------------
 # Images of the lock file that this node gets before anything asks for them.
 kubernetes_node_images: >-
-  {{ ['coredns', 'flannel', 'kube-proxy', 'metrics-server', 'pause']
+  {{ ['coredns', 'flannel', 'kube-proxy', 'metrics-server', 'pause'] + (['kube-network-policies'] if kubernetes_node_network_policies | bool else [])
      + (['etcd', 'kube-apiserver', 'kube-controller-manager', 'kube-scheduler'] if __kubernetes_node_leads else []) }}
 
 # Whether containerd pulls the images of which the mirror has no archive, as with a mirror of vendors' releases.
@@ -72,6 +72,12 @@ kubernetes_node_restrict_oom_score_adj: false
 # Bytes in a packet of a pod, 50 less than in one of the host: what vxlan needs for itself. containerd bridges pods by it as soon as the node has a network for
 # them; 0 where the site's own network plugin brings the configuration of the CNI, as `site_cni: none` says.
 kubernetes_node_pod_mtu: "{{ 0 if site_cni | default('flannel') == 'none' else 1450 }}"
+
+# Whether kube-network-policies runs in the cluster, as `site_network_policies: true` says.
+kubernetes_node_network_policies: "{{ site_network_policies | default(false) }}"
+
+# What starts containers: `runc`, or `crun`, with which pods can have a user namespace of their own (hostUsers: false). A change is for new pods.
+kubernetes_node_runtime: runc
 
 # Upgrade
 # -------

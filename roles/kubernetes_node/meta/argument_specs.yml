@@ -85,6 +85,16 @@ argument_specs:
         description: Bytes in a packet of a pod, 50 less than in one of the host; 0 when the site's own network plugin decides.
         type: int
         default: 1450
+      kubernetes_node_network_policies:
+        description: 'Whether kube-network-policies runs in the cluster, as `site_network_policies: true` says.'
+        type: bool
+        default: false
+      kubernetes_node_runtime:
+        description: 'What starts containers: `runc`, or `crun`, with which pods can have a user namespace of their own (hostUsers:
+          false). A change is for new pods.'
+        type: str
+        choices: [runc, crun]
+        default: runc
       kubernetes_node_drain_timeout:
         description: Seconds that an upgrade waits for a node to become empty, and to be ready again.
         type: int

@@ -9,6 +9,15 @@
         checks:
           - {argv: [/usr/local/bin/ctr, version], expect: "^Server:", says: containerd does not answer}
           - {argv: [swapon, --show, --noheadings], expect: '\A\Z', says: swap is on}
+          # Its pod counts as ready also where the kernel has refused its rules.
+          - argv: [nft, list, tables]
+            expect: "{{ '^table inet kube-network-policies$' if kubernetes_node_network_policies | bool else '' }}"
+            says: network policies are not enforced here; the log of this node's pod of kube-network-policies says why
+          - argv: [sh, -c, "! nft list table inet kube-network-policies > /dev/null 2>&1 || grep -q . /proc/net/netfilter/nfnetlink_queue; echo $?"]
+            expect: ^0$
+            says: >-
+              pods with a network policy get no new connections, for kube-network-policies does not run; if it has left for good:
+              nft delete table inet kube-network-policies
         urls:
           - {url: "http://127.0.0.1:10248/healthz", says: the kubelet is not healthy}
           - url: "https://127.0.0.1:{{ kubernetes_node_balancer_port }}/readyz"

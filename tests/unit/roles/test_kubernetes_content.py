@@ -74,6 +74,13 @@ def test_what_a_site_leaves_out_is_not_there(tmp_path: Any) -> None:
     assert not names & {"flannel", "metrics-server", "v1beta1.metrics.k8s.io"}
 
 
+def test_policies_are_enforced_only_where_the_site_says_so(everything: dict[str, Any], defaults: Objects) -> None:
+    """Namespaces are closed by default: a cluster that began to enforce that unasked would cut off its programs."""
+    enforcer = "DaemonSet.apps kube-system/kube-network-policies"
+    assert enforcer in {str(applyset.key(one)) for one in everything["objects"]}
+    assert enforcer not in defaults
+
+
 def test_a_network_plugin_of_one_s_own_is_one_setting(tmp_path: Any) -> None:
     """Its manifests take flannel's place, and kube-proxy's if it does that work."""
     plugin = {"apiVersion": "apps/v1", "kind": "DaemonSet", "metadata": {"name": "plugin", "namespace": "kube-system"}}

@@ -107,7 +107,7 @@ def test_a_module_is_changed_in_a_copy(tmp_path: Path, monkeypatch: pytest.Monke
     monkeypatch.setattr(go, "_run", lambda argv, *_: f"{origin}\n" if "list" in argv else "")
     recipe = {"modules": {"example.org/demo": "v1.0.0"}, "omit": {"example.org/demo/cmd/main.go": ["example.org/a"]}}
     build = lock.Build({}, recipe["modules"], {}, {}, [], {}, recipe["omit"], {})
-    go._omit(build, work, {})
+    go._change(build, work, {})
     assert (work / "go.mod").read_text() == "module x\nreplace example.org/demo => ./changed-0\n"
     assert "example.org/a" not in (work / "changed-0/cmd/main.go").read_text()
     assert (origin / "cmd/main.go").read_text() == SOURCE
@@ -128,3 +128,12 @@ def test_a_program_of_this_collection_is_built_from_all_its_packages(
     go.build(lock.Artifact("demo", "1.2.3", "1.26.8", ["demo"], "/bin", None, build, []), "amd64", work, output)
     assert sorted(seen) == ["main.go", "part.go"]
     assert [path.name for path in output.iterdir()] == ["go.mod"]
+
+
+def test_an_edit_is_made_wherever_its_text_stands() -> None:
+    assert go.edited("a(1); b; a(1)", {"a(1)": r"c{\1}"}, "main.go") == r"c{\1}; b; c{\1}"
+
+
+def test_an_edit_that_no_longer_fits_is_refused() -> None:
+    with pytest.raises(Failed, match=r"main\.go: does not contain `d`, which `edit` names"):
+        go.edited("a; b", {"a": "c", "d": "e"}, "main.go")

@@ -1,0 +1,2 @@
+---
+site_network_policies: true
