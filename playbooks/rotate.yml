@@ -18,6 +18,12 @@
         quiet: true
       run_once: true
 
+    - name: Make sure that the servers are the site's
+      holdfast.platform.assess:
+        state: ours
+      become: true
+      any_errors_fatal: true
+
     # A policy that has changed since the last run counts for this one.
     - name: Create the secrets that are missing
       holdfast.platform.secrets:

@@ -11,7 +11,7 @@ from dataclasses import asdict
 from typing import Any
 
 from ansible import context
-from ansible.errors import AnsibleActionFail, AnsibleError
+from ansible.errors import AnsibleActionFail, AnsibleConnectionFailure, AnsibleError
 from ansible.plugins.action import ActionBase
 from ansible.utils.display import Display
 
@@ -23,7 +23,8 @@ from ansible_collections.holdfast.platform.plugins.plugin_utils._site.inventory 
 from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems import InvalidError
 
 ARGUMENTS = {
-    "state": {"type": "str", "choices": ["looked", "told"], "default": "looked"},
+    "state": {"type": "str", "choices": ["looked", "told", "ours"], "default": "looked"},
+    "service": {"type": "str", "default": ""},
     "founding": {"type": "bool", "default": False},
     "found": {"type": "dict", "default": {}},
     "give_up": {"type": "list", "elements": "str", "default": []},
@@ -45,6 +46,8 @@ class ActionModule(ActionBase):
         if given["state"] == "told":
             return result | self._tell(given)
         try:
+            if given["state"] == "ours":
+                return result | self._ours(task_vars or {}, given["service"])
             return result | self._look(task_vars or {}, founding=given["founding"])
         except InvalidError as error:
             raise AnsibleActionFail(str(error)) from error
@@ -83,6 +86,29 @@ class ActionModule(ActionBase):
         rows = judge.judge(site.without(done["known"]), done["seen"], began, ended)
         rows += programs.missing(services, done["known"], done["seen"]["system"]["machine"], *given)
         return {**told, "rows": [asdict(row) for row in rows], "seen": done["seen"]}
+
+    def _ours(self, variables: Mapping[str, Any], only: str) -> dict[str, Any]:
+        """Refuse a host with a server of others. Services that share data count as one, such as Kubernetes' nodes."""
+        known = catalogue.load(check=False)
+        services = {
+            name: {"data": list(service.data), "files": [], "requires": {}}
+            for name, service in known.services.items()
+            if name in variables["group_names"]
+            if {*service.data} & {*known.service(only or name).data} and wanted.is_known_by_files(service)
+        }
+        if not services:
+            return {"changed": False, "round_trips": 0}
+        module = {"founding": True, "services": services}
+        try:
+            done = self._execute_module("holdfast.platform.assess", module_args=module, task_vars=variables)
+        except AnsibleConnectionFailure:
+            return {"changed": False}
+        if places := sorted({place for found in done.get("seen", {}).get("data", {}).values() for place in found}):
+            raise AnsibleActionFail(
+                f"nothing was changed: the data in {', '.join(places)} are of a server that the site has not set up; "
+                "`make assess` says what to do, or leave this host out with --limit"
+            )
+        return dict(done) if done.get("failed") else {"changed": False}
 
     def _tell(self, given: Mapping[str, Any]) -> dict[str, Any]:
         """Print the table; of a run that is about to change hosts only what is in its way, if nothing is lost."""

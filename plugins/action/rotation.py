@@ -74,6 +74,11 @@ class ActionModule(ActionBase):
         )
         given = json.loads(json.dumps(validated))  # plain texts
         variables = task_vars or {}
+        if given["state"] in ("begun", "aborted") and (absent := Inventory(variables, self._templar).left_out()):
+            raise AnsibleActionFail(
+                f"nothing was changed: this job's inventory lacks {', '.join(absent)}, which would be locked out; "
+                "run it without slices and with all hosts enabled, and name those that are down in a limit"
+            )
         try:
             store = open_store(variables, self._templar, self._loader)
             held = self._held(store, variables)

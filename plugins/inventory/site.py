@@ -105,7 +105,9 @@ from pathlib import Path
 from typing import Any
 
 from ansible.errors import AnsibleError, AnsibleParserError
+from ansible.inventory.host import Host
 from ansible.plugins.inventory import BaseInventoryPlugin
+from ansible.plugins.vars.host_group_vars import VarsModule
 from ansible.template import Templar
 
 try:
@@ -206,6 +208,8 @@ class InventoryModule(BaseInventoryPlugin):
                 f"{path}: nothing keeps copies of {', '.join(services)}: give hosts the service backup_store, "
                 "or say `backups: false`"
             )
+        inventory.add_group(PLAN)
+        inventory.set_variable(PLAN, PLAN, self._plan(site, directory, catalogue))
         self._fill(site, directory, lab)
         # Empty ones as well: Ansible warns of a play whose group nobody knows.
         for service in sorted(catalogue.services.keys() - inventory.hosts.keys()):
@@ -224,10 +228,19 @@ class InventoryModule(BaseInventoryPlugin):
             return {}
         return {name: inputs.listed(value) for name, value in given.items()}
 
+    def _plan(self, site: model.Site, directory: Path, catalogue: services_catalogue.Catalogue) -> dict[str, Any]:
+        """What a run has to know of the site when a controller hands it a part of this inventory, and no plugin."""
+        plan = site.plan()
+        for host in site.hosts:
+            files = {}
+            with contextlib.suppress(AnsibleError):  # Ansible tells it when it reads the file itself
+                files = VarsModule().get_vars(self.loader, str(directory), [Host(host.name)])
+            plan["hosts"][host.name] = {**host.variables, **files, **plan["hosts"][host.name]}
+        carried = model.carried_by(site)
+        return {**plan, "services": sorted(name for name, one in catalogue.services.items() if one.concerns(carried))}
+
     def _fill(self, site: model.Site, directory: Path, lab: site_lab.Lab | None) -> None:
         inventory = self.inventory
-        inventory.add_group(PLAN)
-        inventory.set_variable(PLAN, PLAN, site.plan())
         shared = {
             "site_directory": str(directory),
             "site_name": site.name,

@@ -39,6 +39,7 @@ _raw:
 """
 
 import shlex
+from collections.abc import Mapping
 from functools import partial
 from typing import Any
 
@@ -66,24 +67,21 @@ class LookupModule(LookupBase):
         if terms:
             raise AnsibleError("give no terms: the hosts are those of the whole site")
         try:
-            hosts = Inventory(variables, self._templar).hosts("site", catalogue.load(check=False))
+            inventory = Inventory(variables, self._templar)
+            hosts = inventory.hosts("site", catalogue.load(check=False))
         except InvalidError as error:
             raise AnsibleError(str(error)) from error
-        there = [
-            host["name"] for host in hosts if host["name"] in variables["hostvars"]
-        ]  # a controller may leave some out
-        own = {name: self._own(name, variables) for name in there}
+        own = {host["name"]: self._own(inventory.variables_of(host["name"]), variables) for host in hosts}
         if self.get_option("here"):
             connection_loader.get("ssh", class_only=True)  # makes its options known, also where no host uses it
             found = jumps.way([_connection(name, given) for name, given in own.items()], jumps.effective)
         else:
             found = {word for given in own.values() for key in ARGUMENTS for word in jumps.named(given.get(key, ""))}
         names = {host["name"]: {host["name"], host["address"], host["fqdn"]} for host in hosts}
-        return [[name for name, known in names.items() if found & (known | {own.get(name, {}).get(ADDRESS)})]]
+        return [[name for name, known in names.items() if found & (known | {own[name].get(ADDRESS)})]]
 
-    def _own(self, name: str, variables: dict[str, Any]) -> dict[str, str]:
+    def _own(self, raw: Mapping[str, Any], variables: dict[str, Any]) -> dict[str, str]:
         """What the inventory says of the connection to a host; it may name other hosts by `hostvars`."""
-        raw = variables["hostvars"].raw_get(name)
         templar = self._templar.copy_with_new_env(available_variables={**variables, **raw})
         return {key: str(templar.template(raw[key])) for key in (*ARGUMENTS, ADDRESS) if raw.get(key)}
 

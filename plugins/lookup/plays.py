@@ -42,6 +42,7 @@ from ansible.plugins.lookup import LookupBase
 
 from ansible_collections.holdfast.platform.plugins.plugin_utils._runs import warm
 from ansible_collections.holdfast.platform.plugins.plugin_utils._services import catalogue, plays
+from ansible_collections.holdfast.platform.plugins.plugin_utils._site.inventory import PLAN
 from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems import InvalidError
 
 
@@ -52,8 +53,11 @@ class LookupModule(LookupBase):
         """Write the playbook, and return its path. A playbook is read before any task runs."""
         (verb,) = terms
         warm.up()
+        known = (variables or {}).get("groups", {})
+        # Where a controller has left out a whole pool, the site may have a service whose group is empty.
+        partial = PLAN in known and any(name.startswith("pool_") and not known[name] for name in known)
+        groups = [name for name, hosts in known.items() if hosts or partial]
         try:
-            groups = [name for name, hosts in (variables or {}).get("groups", {}).items() if hosts]
             text = plays.text(verb, catalogue.load(), context.CLIARGS.get("tags", ()), groups)
         except InvalidError as error:
             raise AnsibleError(str(error)) from error

@@ -28,9 +28,15 @@ options:
     description:
       - V(looked) looks at the host, and judges what it has seen. A host that can't be looked at is a row too.
       - V(told) prints one table of what was found on all hosts of the play. Give it C(run_once).
+      - V(ours) fails where the host has data of a server that the site has not set up, for operations that would take
+        it for a member. A host that can't be reached is left to the operation.
     type: str
-    choices: [looked, told]
+    choices: [looked, told, ours]
     default: looked
+  service:
+    description: For O(state=ours), the service whose data count; without it, those of all services of the host.
+    type: str
+    default: ''
   founding:
     description:
       - Whether this belongs to a run that is about to change the hosts. Then a host that has all of its services
@@ -116,7 +122,8 @@ from ansible_collections.holdfast.platform.plugins.module_utils._host import set
 def main() -> None:
     module = AnsibleModule(
         argument_spec={
-            "state": {"type": "str", "choices": ["looked", "told"], "default": "looked"},
+            "state": {"type": "str", "choices": ["looked", "told", "ours"], "default": "looked"},
+            "service": {"type": "str", "default": ""},
             "founding": {"type": "bool", "default": False},
             "found": {"type": "dict", "default": {}},
             "give_up": {"type": "list", "elements": "str", "default": []},

@@ -5,7 +5,7 @@
 
 The machines are a lab's hosts, of which the newcomer knows only the addresses. What the lab adds:
 
-- root of each host knows the newcomer's key, as a provider of machines would have it;
+- root of each host knows the newcomer's key, or has a password, as providers of machines would have it;
 - the hosts get packages from its cache;
 - they are containers of one kernel, and the lab's settings for that stand beside the page's own (CONTAINERS);
 - this checkout is what the page clones, with changes that are not committed yet.
@@ -25,6 +25,7 @@ from typing import Self
 import pexpect
 import pytest
 
+from tests.lab.lab import PASTS
 from tests.lab.running import ROOT, RunningLab
 
 HOSTS = {
@@ -41,6 +42,7 @@ ANSWERS = {
     "New password: ": PASSWORD,
     "Retype new password: ": PASSWORD,
     "BECOME password: ": PASSWORD,
+    "'s password: ": PASSWORD,
 }
 BLOCK = re.compile(r"(?:`(?P<file>[^`\n]+)`:\n\n)?^```\w+\n(?P<text>.*?)^```$", re.MULTILINE | re.DOTALL)
 PROMPT = re.compile(r"\[status (\d+)\] ")
@@ -144,7 +146,10 @@ def newcomer(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Newcomer]:
     with new_lab("first") as lab:
         for host in lab.containers.keys() - set(HOSTS.values()):
             lab.stop(host)
-        for host in HOSTS.values():
+        bare, *keyed = HOSTS.values()
+        lab.run(bare, f"ROOT_PASSWORD='{PASSWORD}' bash", (PASTS / "spare-b1").read_text(encoding="utf-8"))
+        lab.run(bare, "SUDO_FORCE_REMOVE=yes dpkg --remove sudo")
+        for host in keyed:
             lab.run(host, "install -D -m 600 ~deploy/.ssh/authorized_keys ~root/.ssh/authorized_keys")
         home = tmp_path_factory.mktemp("home")
         (home / ".ssh").mkdir(mode=0o700)

@@ -5,12 +5,14 @@
 
 from __future__ import annotations
 
+import json
 import subprocess
 from collections.abc import Iterator
 
 import pytest
 
 from tests.integration.conftest import ROOT, RunningLab, new_lab
+from tests.integration.newcomer import instructions
 from tests.runs import good, unchanged
 
 pytestmark = pytest.mark.full  # hosts that others lived on take minutes to make
@@ -41,32 +43,28 @@ set -a
 . /etc/holdfast/etcd/etcdctl.env
 etcdctl get --prefix shop/ --count-only --write-out fields | grep Count
 """
-#: What the table of `make assess` tells people to do on the other hosts.
-READY = {
-    "app-c1": "ufw --force disable",
-    "data-c1": """
-systemctl disable --now nftables second-address; nft flush ruleset
-first=$(ip -4 -o address show eth0 | awk '{print $4; exit}')
-ip route show | grep ' src .*77' | while read -r route; do ip route replace ${route% src *} src "${first%/*}"; done
-ip address del "${first%.*}.77/24" dev eth0
-""",
-}
+#: What the page tells people to type before `make site`.
+READY = instructions((ROOT / "docs/operations/assess.md").read_text(encoding="utf-8").partition("clears the way")[2])[
+    :-1
+]
 
 
 @pytest.fixture(scope="module")
 def lived() -> Iterator[RunningLab]:
     with new_lab("adopt", "LIVED=1") as lab:
-        for host, commands in READY.items():
-            lab.run(host, commands)
+        for _, command in READY:
+            good(lab.command("sh", "-c", command.replace(".lab/holdfast", str(lab.lab.home)), LAB=lab.name))
         assert lab.run("data-c1", OLD_ETCD) == ALL
         yield lab
 
 
 def site(lab: RunningLab, *arguments: str) -> subprocess.CompletedProcess[str]:
     """The site as far as the two servers need it."""
+    wiki = {"port": 8080, "protocol": "tcp", "sources": [lab.address("app-c1")]}
     return lab.play(
         ROOT / "playbooks/site.yml", "--tags", "base,etcd,backup_store,postgresql,redis",
         "-e", "site_adopt=data-a1/postgresql,data-b1/redis", "-e", "site_give_up=data-c1/firewall,data-c1/etcd",
+        "-e", json.dumps({"base_firewall_flows": [wiki]}),
         *arguments,
     )  # fmt: skip
 
@@ -101,6 +99,18 @@ def test_the_site_begins_with_their_data(lived: RunningLab) -> None:
         assert lived.run(host, KEYS) == "1001\n"
     assert lived.run("data-a1", "cat /var/lib/postgresql/17/main/PG_VERSION") == "17\n"  # the way back
     good(lived.play(ROOT / "playbooks/verify.yml", "--tags", "postgresql,redis"))
+
+
+def test_a_container_of_docker_serves_those_whom_the_inventory_names(lived: RunningLab) -> None:
+    lived.run("backup-b1", "systemctl restart nftables")
+    url = f"http://{lived.address('backup-b1')}:8080"
+    ask = f"python3 -c \"import urllib.request as u; print(u.urlopen('{url}', timeout=5).read())\" 2>&1; true"
+    assert "our wiki" in lived.run("app-c1", ask)
+    assert "timed out" in lived.run("data-a1", ask)
+
+
+def test_a_provider_s_password_of_root_opens_nothing_any_more(lived: RunningLab) -> None:
+    assert {"permitrootlogin no", "passwordauthentication no"} <= {*lived.run("spare-b1", "sshd -T").splitlines()}
 
 
 def test_keys_of_an_old_etcd_come_over_by_hand(lived: RunningLab) -> None:

@@ -11,6 +11,7 @@ from collections.abc import Iterator
 import pytest
 
 from tests.integration.conftest import ROOT, RunningLab, new_lab
+from tests.lab.lab import PASSWORD
 from tests.runs import good
 
 pytestmark = pytest.mark.full  # hosts that others lived on take minutes to make
@@ -46,7 +47,9 @@ def told(lived: RunningLab) -> str:
         ("closed", "app-c1", "tcp 80 of nginx"),
         ("replaced", "app-c1", "/etc/hosts, without erp.example.org erp"),
         ("replaced", "data-c1", "/etc/nftables.conf$"),
-        ("new", "app-c1, spare-b1", "Base$"),
+        ("closed", "backup-b1", "tcp 8080 of docker-proxy"),
+        ("in the way", "spare-b1", r"can't be looked at: .*Permission denied.*\n.*Where only root may, make a user"),
+        ("new", "app-c1", "Base$"),
         ("the host", "app-c1", "Debian .*, language de_DE.UTF-8, cloud-init, http_proxy$"),
     ],
 )
@@ -69,9 +72,9 @@ def test_a_look_costs_one_call_and_leaves_nothing(lived: RunningLab, told: str) 
 )
 def test_a_host_that_can_not_be_looked_at_is_named(lived: RunningLab, user: str, reason: str, way: str) -> None:
     keys = "useradd -m -G sudo bob && cp -r ~deploy/.ssh ~bob/ && chown -R bob: ~bob/.ssh"
-    lived.run("spare-b1", f"id bob 2> /dev/null || {{ {keys}; }}")
-    told = good(lived.play(ROOT / "playbooks/assess.yml", "--limit", "spare-b1", "-e", f"ansible_user={user}"))
-    assert re.search(rf"^in the way +spare-b1 +can't be looked at: .*{reason}.*\n +-> .*{way}", told, re.MULTILINE), (
+    lived.run("backup-a1", f"id bob 2> /dev/null || {{ {keys}; }}")
+    told = good(lived.play(ROOT / "playbooks/assess.yml", "--limit", "backup-a1", "-e", f"ansible_user={user}"))
+    assert re.search(rf"^in the way +backup-a1 +can't be looked at: .*{reason}.*\n +-> .*{way}", told, re.MULTILINE), (
         told
     )
 
@@ -94,3 +97,21 @@ def test_a_service_of_others_outlives_what_is_not_its_successor(lived: RunningLa
     again = lived.play(SITE, "--limit", "data-a1,data-b1")
     assert "redis-server listens on 6379" in again.stdout
     assert again.returncode != 0
+
+
+def test_a_host_that_takes_the_password_of_root_only_is_looked_at_with_it(lived: RunningLab) -> None:
+    login = ("-e", "ansible_user=root", "--connection-password-file", str(lived.lab.home / PASSWORD))
+    told = good(lived.play(ROOT / "playbooks/assess.yml", "--limit", "spare-b1", *login))
+    assert "root logs in, who may not afterwards" in told
+    assert "root logs in with a password, which sshd takes no more" in told
+
+
+@pytest.mark.parametrize(
+    "words", [("upgrade", "SERVICE=redis"), ("restore", "SERVICE=redis"), ("rotate", "SECRET=etcd/root")]
+)
+def test_no_operation_takes_a_server_of_others_for_a_member(lived: RunningLab, words: tuple[str, str]) -> None:
+    done = lived.make(*words)
+    assert done.returncode != 0
+    assert "the data in /var/lib/redis are of a server that the site has not set up" in done.stdout
+    assert "Record the start" not in done.stdout
+    assert lived.run("data-b1", "redis-cli dbsize") == "1000\n"

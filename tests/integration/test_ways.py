@@ -5,13 +5,17 @@
 
 from __future__ import annotations
 
-import json
 import re
+import shutil
+from collections.abc import Iterator
+from pathlib import Path
 
 import pytest
 
+from tests.handed_out import handed_out
 from tests.integration.conftest import ROOT
 from tests.integration.newcomer import HOSTS, Newcomer, instructions
+from tests.lab import engine
 
 pytestmark = pytest.mark.full  # each is a run of five hosts
 
@@ -34,19 +38,53 @@ def test_with_further_inventories(newcomer: Newcomer) -> None:
     unchanged(newcomer, f"{SITE} -i inventories/north/site.yml -i others.yml", hosts=6)  # localhost makes secrets
 
 
-def test_from_an_inventory_that_somebody_else_hands_out(newcomer: Newcomer) -> None:
-    """AWX runs `ansible-inventory` in the project, and gives each job what that said, but for disabled hosts."""
-    status, said = newcomer.terminal.type("ansible-inventory --list --export > listed.json 2>/dev/null")
+def test_with_a_host_on_the_command_line(newcomer: Newcomer) -> None:
+    status, said = newcomer.terminal.type(f"ansible all -i {newcomer.lab.address('data-a1')}, -a hostname")
     assert status == 0, said
-    listed = newcomer.directory / "listed.json"
-    document = json.loads(listed.read_text(encoding="utf-8"))
-    for group in document.values():
-        group["hosts"] = [host for host in group.get("hosts", []) if host != "store2"]
-    document["_meta"]["hostvars"].pop("store2")
-    script = newcomer.directory / "handed-out"
-    script.write_text(f"#!/bin/sh\ncat <<'END'\n{json.dumps(document)}\nEND\n", encoding="utf-8")
-    script.chmod(0o755)
-    unchanged(newcomer, f"{SITE} -i handed-out", hosts=4)
+    assert "db1" in said
+    unchanged(newcomer, f"{SITE} -i inventories/north/site.yml -i localhost,", hosts=6)
+
+
+def test_with_several_vault_ids(newcomer: Newcomer) -> None:
+    (newcomer.directory / "other").write_text("of another team", encoding="utf-8")
+    unchanged(newcomer, f"ANSIBLE_VAULT_PASSWORD_FILE=other {SITE} --vault-id north@$HOME/.north-vault-password")
+
+
+def job(newcomer: Newcomer, *hosts: str) -> Path:
+    """The inventory of a job of AWX that has these hosts."""
+    status, said = newcomer.terminal.type("ansible-inventory --list --export --output listed.json")
+    assert status == 0, said
+    listed = (newcomer.directory / "listed.json").read_text(encoding="utf-8")
+    return handed_out(listed, hosts, newcomer.directory / f"job-{hosts[0]}")
+
+
+def test_without_a_disabled_host(newcomer: Newcomer) -> None:
+    inventory = job(newcomer, "db1", "db2", "db3", "store1")
+    unchanged(newcomer, f"{SITE} -i {inventory}", hosts=4)
+    rotate = "ansible-playbook holdfast.platform.rotate -e rotate_secret=etcd/root"
+    status, said = newcomer.terminal.type(f"{rotate} -i {inventory}")
+    assert status != 0
+    assert "this job's inventory lacks store2, which would be locked out" in said
+
+
+def test_slices_side_by_side_restart_one_member_at_a_time(newcomer: Newcomer) -> None:
+    jobs = [job(newcomer, *hosts) for hosts in (("db1", "store1"), ("db2", "store2"), ("db3",))]
+    members = list(HOSTS.values())[:3]
+    ask = "systemctl show etcd --value -p ActiveExitTimestampMonotonic -p ActiveEnterTimestampMonotonic"
+
+    def pauses() -> list[list[int]]:
+        """When each member stopped, and served again; hosts of a lab have one clock."""
+        return sorted(sorted(map(int, newcomer.lab.run(host, ask).split())) for host in members)
+
+    before = max(end for _, end in pauses())
+    run = f"xargs -n 1 -P 3 {SITE} -e etcd_quota_backend_bytes=1500000000 -i"
+    try:
+        status, said = newcomer.terminal.type(f"echo {' '.join(map(str, jobs))} | {run}")
+        assert status == 0, said
+        moments = [before, *(moment for pause in pauses() for moment in pause)]
+        assert moments == sorted(moments)
+    finally:
+        newcomer.terminal.type(SITE)
 
 
 @pytest.mark.parametrize(
@@ -78,6 +116,7 @@ def test_through_a_bastion(newcomer: Newcomer) -> None:
         came = newcomer.lab.run("data-a1", "journalctl -u ssh -o cat --since -5min | grep 'Accepted publickey for ada'")
         assert f"from {bastion} " in came
         unchanged(newcomer, SITE)
+        unchanged(newcomer, f"{SITE} -i {job(newcomer, 'store1')}", hosts=1)  # a slice without those behind it
     finally:
         site.write_text(before, encoding="utf-8")
         (newcomer.directory / FILE).unlink()
@@ -99,3 +138,30 @@ def test_with_ansible_navigator(newcomer: Newcomer) -> None:
     status, said = newcomer.terminal.type(f"{NAVIGATOR} --tags base,etcd")
     assert status == 0, said
     assert re.findall(r"changed=(\d+)", said) == ["0"] * 5, said  # it shows runs in its own way
+
+
+@pytest.fixture
+def debian(newcomer: Newcomer) -> Iterator[str]:
+    """An image of Debian 13 that needs no registry: the hosts', which trusts whom this machine trusts."""
+    client, name = engine.ensure(), "holdfast-north-base:13"
+    shutil.copy("/etc/ssl/certs/ca-certificates.crt", newcomer.directory / "trusted.crt")
+    recipe = f"""
+        FROM {newcomer.lab.containers["data-a1"].attrs["Config"]["Image"]}
+        LABEL holdfast.image=environment
+        COPY trusted.crt /etc/
+        ENV PIP_CERT=/etc/trusted.crt
+        ENTRYPOINT []
+    """
+    (newcomer.directory / "Dockerfile").write_text(recipe, encoding="utf-8")
+    status, said = newcomer.terminal.type(f"tar -c Dockerfile trusted.crt | docker build --tag {name} -")
+    assert status == 0, said
+    yield name
+    client.images.prune({"label": "holdfast.image=environment", "dangling": False})
+
+
+def test_in_an_execution_environment(newcomer: Newcomer, debian: str) -> None:
+    page = (ROOT / "docs/operations/awx.md").read_text(encoding="utf-8")
+    newcomer.follow(page.replace("docker.io/library/debian:13", debian))
+    (said,) = [said for command, said in newcomer.said.items() if "--eei" in command]
+    assert re.findall(r"changed=(\d+)", said) == ["0"] * 5, said
+    unchanged(newcomer, "ansible-playbook site.yml --tags base,etcd")

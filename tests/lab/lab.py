@@ -32,6 +32,8 @@ from .machine import LabError, say
 
 T = TypeVar("T")
 USER = "deploy"
+#: The file of a lab whose hosts have a past, with the password of root on one of them.
+PASSWORD = "root-password"
 PASTS = Path(__file__).parent / "pasts"
 
 
@@ -143,15 +145,15 @@ class Lab:
         if not pasts:
             raise LabError(f"no host of lab '{self.name}' can have a past; those are for {', '.join(_names(PASTS))}")
 
+        if not (self.home / PASSWORD).exists():
+            self._write(PASSWORD, secrets.token_urlsafe())
+        given = {"ROOT_PASSWORD": (self.home / PASSWORD).read_text(encoding="utf-8")}
+
         def live(host: str) -> None:
-            argv = self.ssh_command(there[host].labels["holdfast.address"])
-            once = "test -e /var/lib/lived || { bash -s && touch /var/lib/lived; }"
-            text = pasts[host].read_text(encoding="utf-8")
-            done = subprocess.run(
-                [*argv, f"sudo sh -c '{once}'"], input=text, capture_output=True, text=True, check=False
-            )
-            if done.returncode:
-                raise LabError(f"{host} can't have its past: {done.stderr.strip()[-2000:]}")
+            once = 'test -e /var/lib/lived || { bash -c "$0" && touch /var/lib/lived; }'
+            done = there[host].exec_run(["sh", "-c", once, pasts[host].read_text(encoding="utf-8")], environment=given)
+            if done.exit_code:
+                raise LabError(f"{host} can't have its past: {done.output.decode(errors='replace').strip()[-2000:]}")
 
         say(f"giving a past to {', '.join(pasts)}")
         in_parallel(live, pasts)
@@ -286,7 +288,8 @@ class Lab:
         self._write("known_hosts", "\n".join([*lines, ""]))
 
     def _await(self, addresses: dict[str, str], seconds: float = 90) -> None:
-        """Wait until all these hosts let us log in."""
+        """Wait until all these hosts let us log in; one with a past may refuse our key."""
+        lived = (self.home / PASSWORD).exists()
         deadline = time.monotonic() + seconds
 
         def login(item: tuple[str, str]) -> None:
@@ -294,7 +297,7 @@ class Lab:
             while True:
                 argv = [*self.ssh_command(address), "true"]
                 result = subprocess.run(argv, stdin=subprocess.DEVNULL, capture_output=True, text=True, check=False)
-                if result.returncode == 0:
+                if result.returncode == 0 or (lived and "Permission denied" in result.stderr):
                     return
                 if time.monotonic() > deadline:
                     raise LabError(

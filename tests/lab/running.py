@@ -116,13 +116,14 @@ class RunningLab:
 
     def play(self, playbook: Path, *options: str, **environment: str) -> subprocess.CompletedProcess[str]:
         """Run a playbook from the checkout against the lab."""
-        return self._command(PROGRAMS / "ansible-playbook", "-i", self.inventory, playbook, *options, **environment)
+        return self.command(PROGRAMS / "ansible-playbook", "-i", self.inventory, playbook, *options, **environment)
 
     def make(self, *arguments: str) -> subprocess.CompletedProcess[str]:
         """Run make in the checkout against the lab, as a person types it."""
-        return self._command("make", f"LAB={self.name}", f"SITE={self.site}", *arguments)
+        return self.command("make", f"LAB={self.name}", f"SITE={self.site}", *arguments)
 
-    def _command(self, *argv: Path | str, **environment: str) -> subprocess.CompletedProcess[str]:
+    def command(self, *argv: Path | str, **environment: str) -> subprocess.CompletedProcess[str]:
+        """Run a program in the checkout, with the lab's settings."""
         return subprocess.run(
             argv,
             cwd=ROOT,

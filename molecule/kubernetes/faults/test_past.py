@@ -56,8 +56,15 @@ def test_a_firewall_that_keeps_pods_apart_is_named(cluster: Cluster) -> None:
 @pytest.mark.full
 def test_nodes_of_another_cluster_are_refused_and_join_when_they_are_empty(cluster: Cluster) -> None:
     lab, hosts = cluster.lab, (WORKERS[1], CONTROL[2])
+    cluster.empty("theirs")
+    for number in range(10):
+        cluster.kubectl(f"-n theirs create secret generic kept-{number}")
     for host in hosts:
         lab.run(host, FORGET)
+    for words in (("upgrade", "SERVICE=kubernetes"), ("rotate", "SECRET=kubernetes/ca")):
+        refused = lab.make(*words)
+        assert refused.returncode != 0
+        assert "are of a server that the site has not set up" in refused.stdout
     refused = lab.play(SITE, "-e", f"site_give_up={','.join(f'{host}/kubernetes_node' for host in hosts)}")
     assert refused.returncode != 0
     for host in hosts:
@@ -68,4 +75,5 @@ def test_nodes_of_another_cluster_are_refused_and_join_when_they_are_empty(clust
         cluster.kubectl(f"delete node {host}")
     good(lab.play(SITE))
     assert {node["metadata"]["name"] for node in cluster.live("nodes")["items"]} == set(NODES)
+    assert len(cluster.live("-n theirs secrets")["items"]) == 10
     unchanged(lab.play(SITE, *PARTS))

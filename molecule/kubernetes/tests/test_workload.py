@@ -12,90 +12,16 @@ from typing import Any
 import pytest
 
 from molecule.kubernetes.conftest import NODES, Cluster
+from molecule.kubernetes.web import LABELS, answers, coredns, servers
 from tests.waiting import eventually
 
 NAMESPACE = "traffic"
-# CoreDNS answers HTTP as well: a web server on every node, of an image that every node has.
-LABELS = {"app": "web"}
-
-
-def coredns(cluster: Cluster) -> str:
-    """The image of the name servers."""
-    deployment = cluster.live("-n kube-system deployment coredns")
-    return str(deployment["spec"]["template"]["spec"]["containers"][0]["image"])
-
-
-def manifests(image: str) -> list[dict[str, Any]]:
-    """A pod on each node, and a service for them."""
-    metadata = {"name": "web", "namespace": NAMESPACE}
-    container = {
-        "name": "web",
-        "image": image,
-        "args": ["-conf", "/etc/web/Corefile"],
-        "readinessProbe": {"httpGet": {"path": "/health", "port": 8080}},
-        "resources": {"requests": {"cpu": "5m", "memory": "20Mi"}},
-        "volumeMounts": [{"name": "config", "mountPath": "/etc/web"}],
-    }
-    pod = {
-        "terminationGracePeriodSeconds": 1,
-        "tolerations": [{"operator": "Exists"}],
-        "containers": [container],
-        "volumes": [{"name": "config", "configMap": {"name": "web"}}],
-    }
-    template = {"metadata": {"labels": LABELS}, "spec": pod}
-    daemons = {"selector": {"matchLabels": LABELS}, "template": template}
-    ports = [
-        {"name": f"port{number}", "port": number, "targetPort": 8080, "nodePort": 30000 + number} for number in (80, 81)
-    ]
-    service = {"type": "NodePort", "selector": LABELS, "ports": ports}
-    return [
-        {"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": NAMESPACE}},
-        {
-            "apiVersion": "v1",
-            "kind": "ConfigMap",
-            "metadata": metadata,
-            "data": {"Corefile": ".:1053 {\n    whoami\n    health :8080\n}\n"},
-        },
-        {"apiVersion": "apps/v1", "kind": "DaemonSet", "metadata": metadata, "spec": daemons},
-        {"apiVersion": "v1", "kind": "Service", "metadata": metadata, "spec": service},
-    ]
 
 
 @pytest.fixture(scope="module")
 def pods(cluster: Cluster) -> Iterator[dict[str, Any]]:
-    """The web server of each node, by the node's name."""
-    listed = {"apiVersion": "v1", "kind": "List", "items": manifests(coredns(cluster))}
-    cluster.kubectl("apply -f -", json.dumps(listed))
-    try:
-        cluster.kubectl(f"-n {NAMESPACE} rollout status daemonset/web --timeout=180s")
-        found = cluster.live(f"-n {NAMESPACE} pods")["items"]
-        yield {pod["spec"]["nodeName"]: pod for pod in found}
-    finally:
-        cluster.kubectl(f"delete namespace {NAMESPACE} --wait=false")
-
-
-# Asks URLs, names resolved by the cluster's name server; prints what each answered, or why it did not.
-ASK = """
-import json, socket, struct, sys, urllib.request
-server, urls = json.load(sys.stdin)
-def resolve(host):
-    labels = b"".join(bytes([len(one)]) + one.encode() for one in host.split("."))
-    with socket.socket(socket.AF_INET, socket.SOCK_DGRAM) as asking:
-        asking.settimeout(5)
-        question = struct.pack(">6H", 7, 256, 1, 0, 0, 0) + labels + bytes(1) + struct.pack(">2H", 1, 1)
-        asking.sendto(question, (server, 53))
-        return socket.inet_ntoa(asking.recv(4096)[-4:])
-def ask(url):
-    host, _, rest = url.partition("://")[2].partition("/")
-    name, _, port = host.partition(":")
-    if name.endswith(".local"):
-        name = resolve(name)
-    try:
-        return urllib.request.urlopen("http://%s:%s/%s" % (name, port or 80, rest), timeout=5).read().decode()
-    except OSError as error:
-        return "%s: %s" % (url, error)
-print(json.dumps([ask(url) for url in urls]))
-"""
+    with servers(cluster, NAMESPACE) as found:
+        yield found
 
 
 def test_every_pod_reaches_every_other_one_by_address_by_service_and_by_name(
@@ -103,12 +29,10 @@ def test_every_pod_reaches_every_other_one_by_address_by_service_and_by_name(
 ) -> None:
     assert set(pods) == set(NODES)
     service = cluster.live(f"-n {NAMESPACE} service web")["spec"]["clusterIP"]
-    server = cluster.live("-n kube-system service kube-dns")["spec"]["clusterIP"]
     urls = [f"http://{pod['status']['podIP']}:8080/health" for pod in pods.values()]
     urls += [f"http://{service}/health"] * 5 + [f"http://web.{NAMESPACE}.svc.cluster.local/health"]
     for node, pod in pods.items():
-        said = cluster.in_pod(node, pod["metadata"]["uid"], ASK.replace("'", '"'), [server, urls])
-        assert said == ["OK"] * len(urls), node
+        assert answers(cluster, pod, urls) == ["OK"] * len(urls), node
 
 
 @pytest.mark.usefixtures("pods")

@@ -81,7 +81,8 @@ def unreachable(message: str) -> Row:
         "sudo: ": "install sudo on the host, or log in as root: ansible_user",
         "sudoers": "let the user use sudo, or log in as somebody who may: ansible_user",
         "sudo": "give the password of sudo: --ask-become-pass, or ansible_become_password in a vaulted file",
-        "Permission denied": "name the user and the key that may log in: ansible_user, ansible_ssh_private_key_file",
+        "Permission denied": "name the user and the key that may log in: ansible_user, ansible_ssh_private_key_file. "
+        "Where only root may, make a user first: docs/first-site.md",
         "Host key verification failed": "log in once by hand (`ssh HOST`), and compare the key that it shows",
         "python": "install python3 on the host, or name it: ansible_python_interpreter",
     }

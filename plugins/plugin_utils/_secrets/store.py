@@ -67,7 +67,10 @@ def open_backend(backend: str, variables: Mapping[str, Any], templar: Any, loade
         directory = beside_site(variables, "secrets")
         if not directory:
             raise SecretsError("secrets_dir: is not set, and this inventory has no directory to hold secrets; set it")
-    return VaultFiles(Path(str(directory)).expanduser(), passwords(variables, templar, loader))
+    path = Path(str(directory)).expanduser()
+    # AWX gives each job a copy of the project there, and deletes it afterwards.
+    passing = "awx_job_id" in variables and path.absolute().is_relative_to("/runner")
+    return VaultFiles(path, passwords(variables, templar, loader), passing=passing)
 
 
 def beside_site(variables: Mapping[str, Any], name: str) -> Path | None:

@@ -77,11 +77,12 @@ class Passwords:
 
 @dataclass(frozen=True)
 class VaultFiles:
-    """The Store over a directory of vault files."""
+    """The Store over a directory of vault files. passing: the directory ends with the run, so nothing is written."""
 
     directory: Path
     passwords: Passwords
     lock_wait: float = LOCK_WAIT
+    passing: bool = False
 
     def path(self, owner: str) -> Path:
         """The file of an owner."""
@@ -122,6 +123,11 @@ class VaultFiles:
             held = dict(before)
             yield held
             if held != before:
+                if self.passing:
+                    raise SecretsError(
+                        f"{path}: new secrets would be lost with this job's copy of the project; do this run by hand "
+                        "and commit them, or keep them on a server: secrets_backend: kv"
+                    )
                 plain = yaml.safe_dump({name: held[name].as_data() for name in sorted(held)}, sort_keys=True)
                 # The password that opened the file closes it again: a change of password is its own step.
                 try:

@@ -384,8 +384,9 @@ def load(roots: Sequence[Path] | None = None, *, check: bool = True) -> Catalogu
 
 
 def bring(roles: Path) -> None:
-    """Let the services in a directory of roles be known from now on."""
-    _brought[roles] = None
+    """Let the services in a directory of roles be known from now on; Ansible may look there, too."""
+    if roles.resolve() not in {other.resolve() for other in _others()}:
+        _brought[roles] = None
 
 
 @cache

@@ -50,7 +50,7 @@ def content(declared: Mapping[str, Any], hosts: Sequence[Mapping[str, str]], poo
     if problems:
         raise InvalidError(problems)
     return {
-        "nodes": {host["name"]: _node(declared, host, pools[host["name"]]) for host in hosts},
+        "nodes": {host["name"]: _node(declared, host, pools.get(host["name"], "")) for host in hosts},
         "identities": {host["name"]: sorted({host["name"], host["fqdn"], host["address"]}) for host in hosts},
         "objects": [
             *_priority_classes(_given(declared, "priority_classes")),
@@ -73,7 +73,7 @@ def _meaning(declared: Mapping[str, Any], names: Sequence[str], pools: Mapping[s
     if not _large_enough(network):
         fix = "give one of at least 16 addresses, such as 10.96.0.0/16"
         yield Problem(_FILE, f"{_PREFIX}service_network", network, "no network that can be used", fix)
-    for part, known in (("pools", sorted({pools[name] for name in names})), ("nodes", names)):
+    for part, known in (("pools", sorted({pools[name] for name in names if name in pools})), ("nodes", names)):
         for name, given in _given(declared, part).items():
             key = f"{_PREFIX}{part}.{name}"
             if name not in known:

@@ -15,10 +15,12 @@ bring hosts that have no part in the site.
 from __future__ import annotations
 
 import contextlib
-from collections.abc import Collection, Iterator, Mapping
+from collections.abc import Collection, Iterable, Iterator, Mapping
 from functools import cached_property
 from ipaddress import ip_network
 from typing import Any
+
+from ansible.inventory.helpers import get_group_vars
 
 from ansible_collections.holdfast.platform.plugins.plugin_utils._services.catalogue import Catalogue, Service, load
 from ansible_collections.holdfast.platform.plugins.plugin_utils._site.facts import refuse_as_settings
@@ -64,6 +66,26 @@ class Inventory:
         """Return a variable as the first host of a service has it, which the current host may not have."""
         value = next((self._of(host, name) for host in self._names(service)), None)
         return default if value is None else value
+
+    def settings(self, hosts: Iterable[str], name: str) -> dict[str, Any]:
+        """Return a variable of these hosts, by host; those that have none are not in it."""
+        return {host: value for host in hosts if (value := self._of(host, name)) is not None}
+
+    def left_out(self) -> list[str]:
+        """Return the hosts of the site that the controller left out of this run's inventory."""
+        return sorted(self._absent)
+
+    def variables_of(self, host: str) -> Mapping[str, Any]:
+        """Return all variables of any host of the site, their templates as they are written."""
+        if host not in self._absent:
+            raw: Mapping[str, Any] = self._hostvars.raw_get(host)
+            return raw
+        # Controllers keep the groups, with their variables.
+        own, known = self._absent[host], self._hostvars._inventory.groups
+        near = [known[name] for name in ("all", f"pool_{own['pool']}", f"zone_{own['zone']}") if name in known]
+        groups = {*near, *(above for group in near for above in group.get_ancestors())}
+        run = {"inventory_hostname": host, "groups": self._groups, "hostvars": self._hostvars}
+        return {**get_group_vars(groups), **own, **self._hostvars._variable_manager.extra_vars, **run}
 
     def overrides(self) -> Mapping[str, Mapping[str, int]]:
         """Return the site's own port numbers, {service: {port: number}}.
@@ -131,7 +153,7 @@ class Inventory:
 
     def holders(self, secrets: Collection[str]) -> list[str]:
         """Return the addresses of the hosts that have a file of credentials with one of these secrets."""
-        files = {name: self._of(name, "credentials_files") or [] for name in self._site} if secrets else {}
+        files = self.settings(self._site, "credentials_files") if secrets else {}
         return [
             self._address(name)
             for name, entries in files.items()
@@ -176,11 +198,18 @@ class Inventory:
         return sources
 
     @cached_property
-    def _plan(self) -> Mapping[str, Mapping[str, Any]]:
-        """Return who is in the site by its file, as `Site.plan` gives it; nobody in an ordinary inventory."""
+    def _plan(self) -> Mapping[str, Any]:
+        """Return who is in the site by its file, as `Site.plan` gives it; nobody in an ordinary inventory.
+
+        :raises InventoryError: the site has services that this run does not know: firewalls would close their ports.
+        """
         inventory = getattr(self._hostvars, "_inventory", None) if self._planned else None
         group = inventory.groups.get(PLAN) if inventory is not None else None
-        return group.vars[PLAN] if group is not None else {"hosts": {}, "groups": {}}
+        plan: Mapping[str, Any] = group.vars[PLAN] if group is not None else {"hosts": {}, "groups": {}}
+        if unknown := [name for name in plan.get("services", ()) if name not in load(check=False).services]:
+            fix = f"name their directory in ansible.cfg: roles_path = {self._variables['site_directory']}/roles"
+            raise InventoryError([Problem("inventory", "services", ", ".join(unknown), "not found in this run", fix)])
+        return plan
 
     @cached_property
     def _absent(self) -> Mapping[str, Mapping[str, str]]:
@@ -204,13 +233,18 @@ class Inventory:
         return [*self._groups.get(group, ()), *absent]
 
     def _of(self, host: str, name: str) -> Any:
-        """Return a variable of any host: its own one where the site plugin put it, else what Ansible merges."""
+        """Return a variable of any host: the address where the site plugin put it, else what Ansible merges."""
         if host in self._absent:
-            return self._absent[host].get(name)
+            if name in ("address", "zone", "pool"):
+                return self._absent[host][name]
+            raw = self.variables_of(host)
+            return self._templar.copy_with_new_env(available_variables=raw).template(raw.get(name))
+        if host not in self._hostvars:
+            raise InventoryError([Problem("inventory", "hosts", host, "no such host", nearest(host, self._site))])
         # hostvars[host] gathers and copies all there is for the host: 0.3 ms. There is no public way to ask for less.
         inventory = getattr(self._hostvars, "_inventory", None) if self._planned else None
         own = inventory.get_host(host).vars if inventory is not None else {}
-        if name in own:
+        if name == "address" and name in own:
             return own[name]
         merged = self._hostvars[host]
         refuse_as_settings(merged, host)

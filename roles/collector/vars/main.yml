@@ -1,15 +1,15 @@
 ---
 # Where the site keeps no logs, there is nothing to send.
 __collector_asked: "{{ __collector_stored or __collector_loki }}"
-__collector_stored: "{{ groups['logs'] | default([]) | length > 0 }}"
-__collector_loki: "{{ groups['loki'] | default([]) | length > 0 }}"
+__collector_stored: "{{ lookup('holdfast.platform.hosts', 'logs') | length > 0 }}"
+__collector_loki: "{{ lookup('holdfast.platform.hosts', 'loki') | length > 0 }}"
 
 __collector_unit: holdfast-collector.service
 __collector_directory: /etc/holdfast/collector
 __collector_pki: /etc/holdfast/pki/collector
 __collector_store: /var/lib/holdfast/collector
 # Nor for traces, where nobody shows them.
-__collector_traced: "{{ groups['jaeger'] | default([]) | length > 0 }}"
+__collector_traced: "{{ lookup('holdfast.platform.hosts', 'jaeger') | length > 0 }}"
 # And for figures, where nobody asks for them.
 __collector_counted: "{{ lookup('holdfast.platform.sources', 'collector', 'metrics') | length > 0 }}"
 __collector_heard: "{{ __collector_traced or __collector_counted }}"

@@ -76,8 +76,8 @@ __elasticsearch_zones: "{{ elasticsearch_members | map(attribute='zone') | uniqu
 
 # Members that may lead. A host without a list of its own has that of the role's defaults, which has master.
 __elasticsearch_followers: >-
-  {{ __elasticsearch_names | map('extract', hostvars) | selectattr('elasticsearch_node_roles', 'defined')
-  | rejectattr('elasticsearch_node_roles', 'contains', 'master') | map(attribute='inventory_hostname') }}
+  {{ lookup('holdfast.platform.of_hosts', *__elasticsearch_names, variable='elasticsearch_node_roles') | dict2items
+  | rejectattr('value', 'contains', 'master') | map(attribute='key') }}
 __elasticsearch_founders: "{{ __elasticsearch_names | difference(__elasticsearch_followers) }}"
 
 # What the site sets itself, what others may change of it, and what they must not.

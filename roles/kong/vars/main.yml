@@ -12,7 +12,7 @@ __kong_stored: "{{ 'kong_database' in group_names }}"
 # What it is to the others, in Kong's words, and who tells a data plane what to serve.
 __kong_role: "{{ 'traditional' if not kong_hybrid | bool else 'control_plane' if __kong_stored else 'data_plane' }}"
 __kong_led: "{{ __kong_role == 'data_plane' }}"
-__kong_leaders: "{{ lookup('holdfast.platform.hosts', 'kong') | selectattr('name', 'in', groups['kong_database'] | default([])) }}"
+__kong_leaders: "{{ lookup('holdfast.platform.hosts', 'kong') | select('in', lookup('holdfast.platform.hosts', 'kong_database')) }}"
 __kong_way: holdfast-kong-control.service # to whichever of them answers
 # The member that tells the database what changes, for all.
 __kong_teller: "{{ ansible_play_hosts | select('in', groups['kong_database']) | first }}"

@@ -13,7 +13,7 @@ __kubernetes_content_declared:
   kubernetes_content_local_volumes: "{{ kubernetes_content_local_volumes }}"
 __kubernetes_content_site: >-
   {{ __kubernetes_content_declared | holdfast.platform.kubernetes_content(kubernetes_content_hosts,
-     dict(__kubernetes_content_names | zip(__kubernetes_content_names | map('extract', hostvars, 'pool')))) }}
+     lookup('holdfast.platform.of_hosts', *__kubernetes_content_names, variable='pool')) }}
 
 # The set of objects: what the cluster itself runs, then what is declared.
 __kubernetes_content_set: holdfast-base

@@ -5,5 +5,5 @@
     hosts: "{{ lookup('holdfast.platform.hosts', 'site') | map(attribute='name') }}"
   module_defaults:
     holdfast.platform.logs: "{{ __logs_access | combine({'user': __logs_keeper.user, 'password': __logs_keeper.password}) }}"
-  when: groups['loki'] | default([]) | length == 0
+  when: lookup('holdfast.platform.hosts', 'loki') | length == 0
   run_once: true

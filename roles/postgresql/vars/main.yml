@@ -216,7 +216,7 @@ __postgresql_drill_files:
   /etc/pgbackrest/known_hosts: "{{ __postgresql_backup_file }}"
 
 # The host of the drill is none of the group whose variables say what a cluster holds: those of a member, any of them.
-__postgresql_drill_of: "{{ hostvars[postgresql_members[0].name] }}"
+__postgresql_drill_of: "{{ hostvars[postgresql_members | map(attribute='name') | select('in', hostvars) | first] }}"
 
 # Its roles of today, and those of them that have to get in with a password.
 __postgresql_drill_accounts: >-

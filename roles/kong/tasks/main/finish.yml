@@ -15,7 +15,7 @@
     state: finished
   when:
     - __kong_first
-    - __kong_versions | length == groups['kong'] | intersect(groups['kong_database']) | length
+    - __kong_versions | length == __kong_leaders | length
     - __kong_versions | unique | length == 1
   vars:
     __kong_versions: >-

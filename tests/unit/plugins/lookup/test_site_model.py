@@ -15,6 +15,8 @@ from typing import Any
 
 import pytest
 
+from tests.handed_out import handed_out
+
 ROOT = Path(__file__).parents[4]
 Play = Callable[[str, dict[str, str]], dict[str, Any]]
 
@@ -140,14 +142,8 @@ def test_who_is_in_the_site(tmp_path: Path) -> None:
         assert done.returncode == 0, done.stdout + done.stderr
         return done.stdout
 
-    listed = json.loads(run(program / "ansible-inventory", "-i", site, "--list", "--export"))
-    del listed["_meta"]["hostvars"]["db3"]
-    for group in listed.values():
-        if "db3" in group.get("hosts", ()):
-            group["hosts"].remove("db3")
-    script = job / "hosts"
-    script.write_text(f"#!/bin/sh\ncat <<'END'\n{json.dumps(listed)}\nEND\n", encoding="utf-8")
-    script.chmod(0o755)
+    listed = run(program / "ansible-inventory", "-i", site, "--list", "--export")
+    script = handed_out(listed, ["db1", "db2"], job / "hosts")
     asked = {
         "site": "{{ lookup('holdfast.platform.hosts', 'site') }}",
         "etcd": "{{ lookup('holdfast.platform.hosts', 'etcd') }}",

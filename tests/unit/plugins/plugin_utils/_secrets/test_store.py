@@ -274,3 +274,24 @@ def test_a_run_asks_the_server_once_for_each_owner(tmp_path: Path) -> None:
         assert store(server, server.token(DATA)).owners() == ["base", "etcd", "pki"]
     finally:
         server.stop()
+
+
+@pytest.mark.parametrize(
+    ("variables", "passing"),
+    [
+        ({"awx_job_id": 7, "site_directory": "/runner/project/north"}, True),
+        ({"awx_job_id": 7, "secrets_dir": "/srv/secrets"}, False),
+        ({"site_directory": "/runner/project/north"}, False),
+    ],
+)
+def test_what_a_job_of_awx_writes_into_its_project_does_not_last(variables: dict[str, Any], passing: bool) -> None:
+    loader = DataLoader()
+    assert open_store(variables, Templar(loader), loader).passing is passing
+
+
+def test_no_secret_is_made_where_it_would_not_last(tmp_path: Path) -> None:
+    (tmp_path / "password").write_text("open", encoding="utf-8")
+    store = VaultFiles(tmp_path, Passwords(DataLoader(), str(tmp_path / "password")), passing=True)
+    with pytest.raises(SecretsError, match="would be lost with this job's copy"), store.transaction("shop") as held:
+        held["key"] = Secret.of({"current": "new", "created": "2026-01-01T00:00:00Z"}, "shop/key")
+    assert store.owners() == []

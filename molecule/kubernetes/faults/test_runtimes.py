@@ -1,0 +1,70 @@
+# Copyright: (c) 2026, Holdfast contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Other runtimes than runc, on a node that has pods."""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Iterator
+from typing import Any
+
+import pytest
+
+from molecule.kubernetes.conftest import WORKERS, Cluster
+from molecule.kubernetes.web import coredns
+from tests.integration.conftest import ROOT
+from tests.runs import good, unchanged
+
+NODE = WORKERS[1]
+RUN = (ROOT / "playbooks/site.yml", "--tags", "kubernetes_node", "--limit", NODE)
+#: As the tools of graphics cards do it: a program around runc, and a file that names it.
+THEIRS = """
+printf '#!/bin/sh\\ntouch /run/theirs-ran\\nexec runc "$@"\\n' | install /dev/stdin /usr/local/bin/theirs
+install -D -m 644 /dev/stdin /etc/containerd/conf.d/theirs.toml <<END
+version = 3
+[plugins.'io.containerd.cri.v1.runtime'.containerd.runtimes.theirs]
+runtime_type = "io.containerd.runc.v2"
+options = {BinaryName = "/usr/local/bin/theirs", SystemdCgroup = true}
+END
+systemctl restart containerd
+"""
+
+
+@pytest.fixture(autouse=True)
+def tidy(cluster: Cluster) -> Iterator[None]:
+    yield
+    cluster.kubectl("delete pod/tried runtimeclass/theirs --ignore-not-found")
+    cluster.lab.run(NODE, "rm -f /etc/containerd/conf.d/theirs.toml /usr/local/bin/theirs /run/theirs-ran")
+    good(cluster.lab.play(*RUN))
+
+
+def start(cluster: Cluster, **spec: Any) -> None:
+    container = {"name": "names", "image": coredns(cluster), "args": ["-dns.port", "1055"]}
+    spec |= {"nodeName": NODE, "terminationGracePeriodSeconds": 1, "containers": [container]}
+    pod = {"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "tried"}, "spec": spec}
+    cluster.kubectl("apply -f -", json.dumps(pod))
+    ready = cluster.kubectl("wait pod tried --for=condition=Ready --timeout=120s", check=False)
+    assert ready, cluster.kubectl("events --for pod/tried")
+
+
+def test_with_crun_root_of_a_pod_is_nobody_on_the_node(cluster: Cluster) -> None:
+    lab, crun = cluster.lab, ("-e", "kubernetes_node_runtime=crun")
+    before = lab.run(NODE, "pgrep -x 'flanneld|kube-proxy'")
+    good(lab.play(*RUN, *crun, "--check"))
+    good(lab.play(*RUN, *crun))
+    start(cluster, hostUsers=False)
+    inside, outside, _ = lab.run(NODE, "cat /proc/$(pgrep -f 'dns.port [1]055')/uid_map").split()
+    assert (inside, int(outside) >= 65536) == ("0", True)
+    assert lab.run(NODE, "pgrep -x 'flanneld|kube-proxy'") == before
+    unchanged(lab.play(*RUN, *crun))
+    unchanged(lab.play(*RUN, *crun, "--check"))
+
+
+def test_a_runtime_that_somebody_added_outlives_a_run_and_starts_pods(cluster: Cluster) -> None:
+    cluster.lab.run(NODE, THEIRS)
+    unchanged(cluster.lab.play(*RUN))
+    named = {"apiVersion": "node.k8s.io/v1", "kind": "RuntimeClass", "metadata": {"name": "theirs"}}
+    cluster.kubectl("apply -f -", json.dumps({**named, "handler": "theirs"}))
+    start(cluster, runtimeClassName="theirs")
+    assert cluster.lab.run(NODE, "ls /run/theirs-ran") == "/run/theirs-ran\n"

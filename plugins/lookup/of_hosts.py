@@ -1,0 +1,60 @@
+# Copyright: (c) 2026, Holdfast contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Look up a variable of other hosts."""
+
+from __future__ import annotations
+
+DOCUMENTATION = r"""
+name: of_hosts
+short_description: What the inventory says of other hosts of the site
+version_added: 0.1.0
+author: [Holdfast founders (@holdfast)]
+description:
+  - Unlike C(hostvars) it also knows the hosts that a controller leaves out, as AWX does with disabled hosts and with
+    those of other slices.
+options:
+  _terms:
+    description: Names of hosts.
+    type: list
+    elements: str
+    required: true
+  variable:
+    description: The name of the variable.
+    type: str
+    required: true
+"""
+
+EXAMPLES = r"""
+- name: Show the pools of two hosts
+  ansible.builtin.debug:
+    msg: "{{ lookup('holdfast.platform.of_hosts', 'db1', 'app1', variable='pool') }}"
+"""
+
+RETURN = r"""
+_raw:
+  description: One item, the values by host. A host without the variable is not in it.
+  type: list
+  elements: dict
+  sample: [{db1: data, app1: app}]
+"""
+
+from typing import Any
+
+from ansible.errors import AnsibleError
+from ansible.plugins.lookup import LookupBase
+
+from ansible_collections.holdfast.platform.plugins.plugin_utils._site.inventory import Inventory
+from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems import InvalidError
+
+
+class LookupModule(LookupBase):
+    """`lookup('holdfast.platform.of_hosts', *hosts, variable=name)`."""
+
+    def run(self, terms: list[str], variables: dict[str, Any] | None = None, **kwargs: Any) -> list[dict[str, Any]]:
+        """Return a list that holds the values by host."""
+        self.set_options(var_options=variables, direct=kwargs)
+        try:
+            return [Inventory(variables or {}, self._templar).settings(terms, self.get_option("variable"))]
+        except InvalidError as error:
+            raise AnsibleError(str(error)) from error
