@@ -211,13 +211,15 @@ run = $(or $(called_$(SCENARIO)),$(SCENARIO),$(if $(HOLDFAST_TEST_FULL),$(all),s
 # Scenarios that go by one more name.
 called_edge := nginx kong kong_database
 called_monitoring := prometheus
+# What nodes of Kubernetes need of the mirror.
+of_nodes := kubernetes,etcd,containerd,cni-plugins,coredns,flannel,kube-network-policies,metrics-server,pause
 
 molecule: export MOLECULE_GLOB := molecule/*/molecule.yml
 molecule: LAB = molecule
 molecule: export HOLDFAST_LAB = $(LAB)
 # One at a time: they share the lab. Status 75 says that another run has it. Its state is its own: that of a
 # run which was killed would let molecule take hosts for made that are gone.
-molecule: NAMES = $(if $(filter kubernetes shared_hosts,$(run)),,consul,collector$(if $(filter elasticsearch logs,$(run)),$(comma)jaeger))
+molecule: NAMES = $(if $(filter kubernetes shared_hosts,$(run)),$(if $(SCENARIO),$(of_nodes)),consul,collector$(if $(filter elasticsearch logs,$(run)),$(comma)jaeger))
 molecule: scenarios = $(foreach name,$(filter-out $(lacking),$(run)),--scenario-name $(name))
 # Those whose program only its vendor has, and this machine has not.
 molecule: lacking := $(foreach name,kong loki,$(if $(filter $(name)%,$(run)),$(if $(shell .venv/bin/python -m tests.lab.vendor $(name) 2>&1),$(filter $(name)%,$(run)))))

@@ -98,4 +98,4 @@ print(json.dumps([ask(url) for url in urls]))
 def answers(cluster: Cluster, pod: Any, urls: list[str]) -> list[str]:
     """What a pod gets from these URLs."""
     server = cluster.live("-n kube-system service kube-dns")["spec"]["clusterIP"]
-    return cluster.in_pod(pod["spec"]["nodeName"], pod["metadata"]["uid"], ASK, [server, urls])
+    return list(cluster.in_pod(pod["spec"]["nodeName"], pod["metadata"]["uid"], ASK, [server, urls]))

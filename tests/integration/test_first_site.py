@@ -23,7 +23,8 @@ def test_the_site_stands(newcomer: Newcomer) -> None:
     assert check > 0
     assert first > 0
     assert (assessed, verify, again) == (0, 0, 0)
-    assert "WARNING" not in "".join(newcomer.said.values())
+    # ssh-copy-id warns where root has the key already.
+    assert "WARNING" not in "".join(said for command, said in newcomer.said.items() if "ssh-copy-id" not in command)
 
 
 def test_what_is_kept(newcomer: Newcomer) -> None:

@@ -19,7 +19,7 @@ from concurrent.futures import ThreadPoolExecutor
 from contextlib import AbstractContextManager
 from ipaddress import IPv4Network
 from pathlib import Path
-from typing import Any, TypeVar
+from typing import Any, TypeVar, cast
 
 import docker
 from docker.models.containers import Container
@@ -153,7 +153,8 @@ class Lab:
             once = 'test -e /var/lib/lived || { bash -c "$0" && touch /var/lib/lived; }'
             done = there[host].exec_run(["sh", "-c", once, pasts[host].read_text(encoding="utf-8")], environment=given)
             if done.exit_code:
-                raise LabError(f"{host} can't have its past: {done.output.decode(errors='replace').strip()[-2000:]}")
+                said = cast("bytes", done.output).decode(errors="replace")
+                raise LabError(f"{host} can't have its past: {said.strip()[-2000:]}")
 
         say(f"giving a past to {', '.join(pasts)}")
         in_parallel(live, pasts)

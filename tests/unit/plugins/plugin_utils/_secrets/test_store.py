@@ -286,7 +286,9 @@ def test_a_run_asks_the_server_once_for_each_owner(tmp_path: Path) -> None:
 )
 def test_what_a_job_of_awx_writes_into_its_project_does_not_last(variables: dict[str, Any], passing: bool) -> None:
     loader = DataLoader()
-    assert open_store(variables, Templar(loader), loader).passing is passing
+    opened = open_store(variables, Templar(loader), loader)
+    assert isinstance(opened, VaultFiles)
+    assert opened.passing is passing
 
 
 def test_no_secret_is_made_where_it_would_not_last(tmp_path: Path) -> None:
