@@ -52,6 +52,7 @@ def test_with_several_vault_ids(newcomer: Newcomer) -> None:
 
 def job(newcomer: Newcomer, *hosts: str) -> Path:
     """The inventory of a job of AWX that has these hosts."""
+    newcomer.terminal.type("export ANSIBLE_ROLES_PATH=inventories/north/roles")  # where other tests left a service
     status, said = newcomer.terminal.type("ansible-inventory --list --export --output listed.json")
     assert status == 0, said
     listed = (newcomer.directory / "listed.json").read_text(encoding="utf-8")

@@ -50,6 +50,8 @@ def start(cluster: Cluster, **spec: Any) -> None:
 
 def test_with_crun_root_of_a_pod_is_nobody_on_the_node(cluster: Cluster) -> None:
     lab, crun = cluster.lab, ("-e", "kubernetes_node_runtime=crun")
+    # The lab covers two files of /proc, and a user namespace may mount its own only beside one that is whole.
+    lab.run(NODE, "mountpoint -q /run/proc || mount --mkdir -t proc proc /run/proc")
     before = lab.run(NODE, "pgrep -x 'flanneld|kube-proxy'")
     good(lab.play(*RUN, *crun, "--check"))
     good(lab.play(*RUN, *crun))

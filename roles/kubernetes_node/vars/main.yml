@@ -7,6 +7,7 @@ __kubernetes_node_packages:
   - iproute2
   - iptables
   - kmod
+  - nftables
   - "{{ kubernetes_node_runtime }}"
 # What a control plane copies its cluster with: one call less than a second list of packages in its own role.
 __kubernetes_node_control_packages: [openssh-client, restic]
