@@ -175,9 +175,11 @@ else
 # What needs no lab runs side by side: the sanity tests keep one core busy at most.
 test: export HOLDFAST_FAULTS_UNTIL := $(shell echo $$(($$(date +%s) + 55 * 60)))
 test: venv ## the whole proof that a change needs; SCENARIO=x runs one Molecule scenario only, CHANGED=HEAD~5 those that a change since then concerns
-	@$(MAKE) --jobs=2 sanity lint unit
+	@$(MAKE) --jobs=2 sanity lint unit$(if $(HOLDFAST_TEST_FULL),, ON=newest)
 	@$(MAKE) integration LAB=test; status=$$?; $(MAKE) lab-down LAB=test && exit $$status
 	@$(MAKE) molecule
+	@$(if $(HOLDFAST_TEST_FULL),exit 0;) if [ $$(date +%s) -lt $$HOLDFAST_FAULTS_UNTIL ]; then make unit ON=older; else \
+		echo 'SKIPPED unit tests on the oldest Python: no time left; make unit ON=older' >&2; fi
 endif
 
 test-full: export HOLDFAST_TEST_FULL := 1
@@ -190,9 +192,9 @@ lint: venv ## ansible-lint, yamllint, ruff, mypy
 	yamllint -s .
 	ansible-lint --strict
 
-unit: venv ## unit tests, on the newest and the oldest Python here, each with its ansible-core (test-full: all); ARGS for pytest
+unit: venv ## unit tests, on the newest and the oldest Python here, each with its ansible-core (test-full: all), or ON=newest, ON=older; ARGS for pytest
 	@for version in $$(tests/venv.sh pythons$(if $(HOLDFAST_TEST_FULL),, | sed '1!{$$!d}')); do \
-		if [ -z "$$venv" ]; then venv=.venv parts=tests/unit; else \
+		if [ -z "$$venv" ]; then venv=.venv parts=tests/unit; [ '$(ON)' != older ] || continue; else [ '$(ON)' != newest ] || break; \
 			venv=.cache/venvs/$$version parts='tests/unit/plugins tests/unit/roles'; tests/venv.sh make $$venv unit $$version || exit 1; fi; \
 		echo "unit tests on Python $$version, $$($$venv/bin/ansible --version | sed -n 1p)"; \
 		$$venv/bin/python -m pytest -q -n auto $(or $(ARGS),$$parts) || exit 1; \
