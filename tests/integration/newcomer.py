@@ -135,7 +135,8 @@ class Newcomer:
                     shutil.copy(CONTAINERS, path.parent / "containers.yml")
             else:
                 status, self.said[text] = self.terminal.type(text)
-                assert status == 0, f"{text}\n{self.said[text]}"
+                before = "".join(f"$ {typed}\n{said[-300:]}" for typed, said in list(self.said.items())[-4:-1])
+                assert status == 0, f"{before}$ {text}\n{self.said[text]}"
 
 
 @pytest.fixture(scope="session")
@@ -156,6 +157,7 @@ def newcomer(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Newcomer]:
         for name in ("id_ed25519", "id_ed25519.pub"):
             shutil.copy(lab.lab.home / name, home / ".ssh")
         (home / ".gitconfig").write_text("[user]\nname = Ada\nemail = ada@example.org\n", encoding="utf-8")
+        (home / ".ansible.cfg").write_text("[defaults]\ncollections_path = ~/older\n", encoding="utf-8")
         page = (ROOT / "docs/first-site.md").read_text(encoding="utf-8")
         for text, own in {
             **{address: lab.address(host) for address, host in HOSTS.items()},
