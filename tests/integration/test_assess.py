@@ -91,7 +91,7 @@ def test_a_run_stops_before_its_first_change(lived: RunningLab) -> None:
 
 
 def test_a_service_of_others_outlives_what_is_not_its_successor(lived: RunningLab) -> None:
-    good(lived.play(SITE, "--tags", "base", "--limit", "data-a1,data-b1"))
+    good(lived.play(SITE, "--tags", "base", "--limit", "data-a1,data-b1", "-e", "site_give_up=secrets/spare-b1"))
     assert lived.run("data-a1", SHOP) == "1000\n"
     assert lived.run("data-b1", "redis-cli dbsize") == "1000\n"
     again = lived.play(SITE, "--limit", "data-a1,data-b1")
