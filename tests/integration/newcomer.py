@@ -126,6 +126,7 @@ class Newcomer:
 
     def follow(self, page: str) -> None:
         """Do what a page says. A command that fails ends the test with its words."""
+        before: list[str] = []
         for file, text in instructions(page):
             if file:
                 path = self.directory / file
@@ -135,8 +136,8 @@ class Newcomer:
                     shutil.copy(CONTAINERS, path.parent / "containers.yml")
             else:
                 status, self.said[text] = self.terminal.type(text)
-                before = "".join(f"$ {typed}\n{said[-300:]}" for typed, said in list(self.said.items())[-4:-1])
-                assert status == 0, f"{before}$ {text}\n{self.said[text]}"
+                assert status == 0, f"{''.join(before[-3:])}$ {text}\n{self.said[text]}"
+                before.append(f"$ {text}\n{self.said[text][-300:]}")
 
 
 @pytest.fixture(scope="session")
@@ -158,6 +159,7 @@ def newcomer(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Newcomer]:
             shutil.copy(lab.lab.home / name, home / ".ssh")
         (home / ".gitconfig").write_text("[user]\nname = Ada\nemail = ada@example.org\n", encoding="utf-8")
         (home / ".ansible.cfg").write_text("[defaults]\ncollections_path = ~/older\n", encoding="utf-8")
+        (home / ".ansible/collections/ansible_collections/holdfast/platform/playbooks").mkdir(parents=True)  # left over
         page = (ROOT / "docs/first-site.md").read_text(encoding="utf-8")
         for text, own in {
             **{address: lab.address(host) for address, host in HOSTS.items()},

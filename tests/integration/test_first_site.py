@@ -23,8 +23,9 @@ def test_the_site_stands(newcomer: Newcomer) -> None:
     assert check > 0
     assert first > 0
     assert (assessed, verify, again) == (0, 0, 0)
-    # ssh-copy-id warns where root has the key already.
-    assert "WARNING" not in "".join(said for command, said in newcomer.said.items() if "ssh-copy-id" not in command)
+    # ssh-copy-id warns where root has the key already, and ansible-galaxy of what was left of an earlier collection.
+    heard = "".join(said for command, said in newcomer.said.items() if "ssh-copy-id" not in command)
+    assert re.findall(r"WARNING(?!\]: Collection at '\S+/holdfast/platform').*", heard) == []
 
 
 def test_what_is_kept(newcomer: Newcomer) -> None:

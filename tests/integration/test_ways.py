@@ -133,6 +133,20 @@ def test_with_an_agent_that_has_many_keys(newcomer: Newcomer) -> None:
         newcomer.terminal.type('eval "$(ssh-agent -k)"; rm k? k?.pub')
 
 
+@pytest.fixture
+def no_record(newcomer: Newcomer) -> Iterator[None]:
+    """ansible-navigator leaves nothing where this machine, or an image, has its collections."""
+    places = (newcomer.directory.parent / ".ansible", Path("/usr/share/ansible"))
+
+    def records() -> set[Path]:
+        return {record for place in places for record in place.rglob("*-artifact-*.json")}
+
+    before = records()
+    yield
+    assert records() == before
+
+
+@pytest.mark.usefixtures("no_record")
 def test_with_ansible_navigator(newcomer: Newcomer) -> None:
     status, said = newcomer.terminal.type("pip install ansible-navigator")
     assert status == 0, said
@@ -160,6 +174,7 @@ def debian(newcomer: Newcomer) -> Iterator[str]:
     client.images.prune({"label": "holdfast.image=environment", "dangling": False})
 
 
+@pytest.mark.usefixtures("no_record")
 def test_in_an_execution_environment(newcomer: Newcomer, debian: str) -> None:
     page = (ROOT / "docs/operations/awx.md").read_text(encoding="utf-8")
     newcomer.follow(page.replace("docker.io/library/debian:13", debian))
