@@ -21,7 +21,7 @@ def test_what_somebody_changed_is_put_back(cluster: Cluster) -> None:
     refused = cluster.play("verify")
     assert refused.returncode != 0
     said = good(cluster.play("site"))
-    assert " changed " in said.partition("service ")[0]
+    assert " changed " in said.partition("\nservice ")[0]
     labels = cluster.live(f"node {WORKERS[0]}")["metadata"]["labels"]
     assert (labels["platform.holdfast/pool"], labels["example.org/theirs"]) == ("application", "1")
     cluster.kubectl("-n kube-system get pdb coredns")

@@ -36,7 +36,7 @@ def test_every_kind_at_once_while_two_hosts_write(
         assert password not in result.stdout + result.stderr
     check = lab.play(ROOT / "playbooks/site.yml", "--tags", "etcd,postgresql", "--check")
     assert check.returncode == 0
-    assert " changed " not in check.stdout.partition("service ")[0], check.stdout
+    assert " changed " not in check.stdout.partition("\nservice ")[0], check.stdout
     with capsys.disabled():
         print(f"\n{len(EVERY)} credentials in {seconds:.1f} s, {len(entries)} operations, none failed")
 

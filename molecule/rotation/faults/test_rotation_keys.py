@@ -125,7 +125,7 @@ def test_other_keys_of_the_hosts(lab: RunningLab, capsys: pytest.CaptureFixture[
         assert len(files) == len(after), f"{host} has other keys too: {files}"
     again = lab.play(ROOT / "playbooks/site.yml", "--tags", "base")
     assert again.returncode == 0, again.stdout[-3000:]
-    assert "  changed " not in again.stdout.partition("service ")[0], again.stdout
+    assert "  changed " not in again.stdout.partition("\nservice ")[0], again.stdout
     with capsys.disabled():
         print(f"\n{said[-1]} at {len(hosts)} hosts, none refused")
 

@@ -185,7 +185,7 @@ def assert_whole(lab: RunningLab) -> None:
     assert verified.returncode == 0, verified.stdout[-3000:]
     again = lab.play(ROOT / "playbooks/site.yml", "--check")
     assert again.returncode == 0
-    assert " changed " not in again.stdout.partition("service ")[0], again.stdout
+    assert " changed " not in again.stdout.partition("\nservice ")[0], again.stdout
     parts = held(lab)
     assert all(secret.versions() == [secret.current] and secret.journal is None for secret in parts.values())
     body = parts["root_certificate"].current.partition("-----BEGIN CERTIFICATE-----\n")[2].partition("-----END")[0]
