@@ -22,6 +22,7 @@ SECONDS = {"s": 1, "m": 60, "h": 3600, "d": 86400}
 def _line(template: str, start: str, **values: object) -> str:
     """Render the one line of a template that begins so; return what follows."""
     text = (ROLE / "templates/etc" / template).read_text(encoding="utf-8")
+    text = text.partition("\nfrontend checks\n")[0]  # no client's traffic passes through what follows
     (line,) = (line.strip() for line in text.splitlines() if line.strip().startswith(start))
     environment = Environment(autoescape=False)  # noqa: S701
     environment.filters["holdfast.platform.listed"] = listed
