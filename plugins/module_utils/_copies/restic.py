@@ -21,6 +21,7 @@ import subprocess
 import sys
 import time
 from collections.abc import Iterator, Mapping, Sequence
+from concurrent.futures import ThreadPoolExecutor
 from contextlib import contextmanager, suppress
 from dataclasses import dataclass, field
 from datetime import datetime, timezone
@@ -263,13 +264,18 @@ def produce(settings: Settings) -> dict[str, Any] | None:
 
 def put(settings: Settings, repository: str, *, demanded: bool = False) -> str:
     """Copy what was produced into one repository, and remove what is not kept any more; the id of the copy."""
-    if restic(settings, repository, "cat", "config", timeout=60).returncode == NO_REPOSITORY:
+    # Every call of restic derives the key, which takes half a second of CPU. A new repository needs fewer calls.
+    new = restic(settings, repository, "cat", "config", timeout=60).returncode == NO_REPOSITORY
+    if new:
         _insist(restic(settings, repository, "init"), "making the repository")
-    restic(settings, repository, "unlock", timeout=60)  # only locks whose owner is gone
+    else:
+        restic(settings, repository, "unlock", timeout=60)  # only locks whose owner is gone
     place = str(settings.home / "copy")
     marks = named(settings, demanded=demanded)
     said = _insist(restic(settings, repository, "backup", *marks, place), "the copy")
     made = str(json.loads(said.strip().splitlines()[-1])["snapshot_id"])
+    if new:
+        return made
     kept = [word for period, count in settings.keep.items() for word in (f"--keep-{period}", str(count))]
     counted = [*named(settings, demanded=False), "--group-by", "host,tags", "--keep-tag", DEMANDED, *kept]
     oldest = time.time() - DEMANDED_DAYS * 86400
@@ -307,25 +313,28 @@ def _replace(path: Path, text: str) -> None:
 
 
 def backup(settings: Settings, *, demanded: bool = False) -> dict[str, Any] | None:
-    """One round: produce a copy and put it into every repository. One that fails keeps no other one from its copy.
+    """Produce a backup and upload it to all repositories in parallel, so one that fails or hangs delays no other.
 
     Returns what was done: `manifest`, and for each of `repositories` its `id`, `time`, `seconds` and `error`. None when
     another member does it. Raises BackupError when there is no copy at all.
     """
+
+    def upload(repository: str) -> dict[str, Any]:
+        begin = time.time()
+        result: dict[str, Any] = {"id": "", "time": begin, "error": ""}
+        try:
+            result["id"] = put(settings, repository, demanded=demanded)
+        except (BackupError, ValueError, KeyError) as error:
+            result["error"] = str(error)
+        return {**result, "seconds": round(time.time() - begin, 1)}
+
     with alone(settings):
-        outcome: dict[str, dict[str, Any]] = {}
         try:
             manifest = produce(settings)
             if manifest is None:
                 return None
-            for name in settings.repositories:
-                begin = time.time()
-                result: dict[str, Any] = {"id": "", "time": begin, "error": ""}
-                try:
-                    result["id"] = put(settings, name, demanded=demanded)
-                except (BackupError, ValueError, KeyError) as error:
-                    result["error"] = str(error)
-                outcome[name] = {**result, "seconds": round(time.time() - begin, 1)}
+            with ThreadPoolExecutor() as pool:
+                outcome = dict(zip(settings.repositories, pool.map(upload, settings.repositories)))
         finally:
             shutil.rmtree(settings.home / "copy", ignore_errors=True)  # it is not encrypted
         size = sum(file["bytes"] for file in manifest["files"].values())

@@ -8,6 +8,7 @@ from __future__ import annotations
 import json
 import os
 import stat
+import threading
 from pathlib import Path
 from typing import Any
 
@@ -90,7 +91,8 @@ def programs(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
         f'echo "$@" >> {tmp_path}/calls\n'
         'case "$*" in\n'
         '*sftp:b:*) echo \'{"message_type": "exit_error", "message": "Fatal: connection refused"}\' >&2; exit 1 ;;\n'
-        "*cat*config*) exit 10 ;;\n"
+        f"*'cat config') test -e {tmp_path}/repository || exit 10 ;;\n"
+        f"*' init') touch {tmp_path}/repository ;;\n"
         '*snapshots*) echo \'[{"id": "1234567890", "time": "2026-11-21T10:00:00.123456789Z"}]\' ;;\n'
         '*backup*) echo \'{"snapshot_id": "1234567890"}\' ;;\n'
         "esac\n",
@@ -119,11 +121,15 @@ def test_one_store_that_is_down_keeps_the_other_from_nothing(tmp_path: Path, pro
     assert 'holdfast_backup_success{service="demo",repository="b"} 0' in shown
     calls = (tmp_path / "calls").read_text(encoding="utf-8")
     assert " init\n" in calls, "a repository that is not there is made"
+    assert " forget " not in calls, "a new repository has nothing to expire"
+    restic.backup(given)
+    calls = (tmp_path / "calls").read_text(encoding="utf-8")
     assert "--tag demo --group-by host,tags --keep-tag on-demand --keep-hourly 24 --keep-daily 7\n" in calls
 
 
 def test_a_copy_on_demand_is_not_counted_with_those_of_the_timer(tmp_path: Path, programs: Path) -> None:
     producer = ["sh", "-c", "echo '{}'"]
+    (tmp_path / "repository").touch()
     for demanded in (False, True):
         (tmp_path / "calls").unlink(missing_ok=True)
         restic.backup(settings(tmp_path / "state", produce=producer), demanded=demanded)
@@ -131,6 +137,18 @@ def test_a_copy_on_demand_is_not_counted_with_those_of_the_timer(tmp_path: Path,
         made = next(call for call in calls if " backup " in call)
         assert ("--tag demo,on-demand " in made) == demanded
         assert "forget --prune 1234567890" in "\n".join(calls), "those on demand leave by their age"
+
+
+def test_a_repository_that_hangs_delays_no_other(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    both = threading.Barrier(2, timeout=60)
+
+    def put(_settings: object, name: str, **_: bool) -> str:
+        both.wait()
+        return name
+
+    monkeypatch.setattr(restic, "put", put)
+    done = restic.backup(settings(tmp_path, produce=["true"]))
+    assert {name: result["id"] for name, result in done["repositories"].items()} == {"a": "a", "b": "b"}
 
 
 def test_a_second_copy_waits_for_the_first(tmp_path: Path) -> None:
