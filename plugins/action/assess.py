@@ -16,7 +16,7 @@ from ansible.plugins.action import ActionBase
 from ansible.utils.display import Display
 
 from ansible_collections.holdfast.platform.plugins.module_utils._cluster.give_up import Loss, withheld
-from ansible_collections.holdfast.platform.plugins.plugin_utils._assess import judge, programs, table, wanted
+from ansible_collections.holdfast.platform.plugins.plugin_utils._assess import judge, packages, programs, table, wanted
 from ansible_collections.holdfast.platform.plugins.plugin_utils._runs import settled
 from ansible_collections.holdfast.platform.plugins.plugin_utils._services import catalogue, plays
 from ansible_collections.holdfast.platform.plugins.plugin_utils._site.inventory import Inventory
@@ -85,7 +85,10 @@ class ActionModule(ActionBase):
         given = [inventory.setting(name, "") for name in ("mirror_directory", "mirror_lock")]
         rows = judge.judge(site.without(done["known"]), done["seen"], began, ended)
         rows += programs.missing(services, done["known"], done["seen"]["system"]["machine"], *given)
-        return {**told, "rows": [asdict(row) for row in rows], "seen": done["seen"]}
+        told |= {"rows": [asdict(row) for row in rows], "seen": done["seen"]}
+        if founding:
+            told["packages"] = packages.together(services, done["seen"], variables, self._templar, self._loader)
+        return told
 
     def _ours(self, variables: Mapping[str, Any], only: str) -> dict[str, Any]:
         """Refuse a host with a server of others. Services that share data count as one, such as Kubernetes' nodes."""

@@ -107,6 +107,12 @@ name:
   description: What the host is called, now and after its next boot; empty when these differ.
   type: str
   returned: state is looked, and the host could be looked at
+packages:
+  description:
+    - C(names) and C(before) for M(holdfast.platform.packages), to install the packages of all new services in one
+      transaction.
+  type: dict
+  returned: state is looked with O(founding), and something is new on the host
 seen:
   description: What the host is, as it was seen.
   type: dict

@@ -65,7 +65,7 @@ def _command(archive: Path, sources: list[str], options: list[str]) -> list[str]
         "mmdebstrap",
         "--variant=minbase",
         # With the package lists, apt knows what it could install: check mode on a fresh host.
-        "--skip=cleanup/apt/lists",
+        "--skip=cleanup/apt",
         f"--include={','.join(PACKAGES)}",
         *[f"--aptopt={option.rstrip(';')}" for option in options],
         f'--customize-hook={RECIPE}/customize "$1" {RECIPE}',

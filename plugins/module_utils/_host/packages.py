@@ -8,6 +8,7 @@ from __future__ import annotations
 import contextlib
 import glob
 import os
+import re
 import tempfile
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from pathlib import Path
@@ -36,7 +37,8 @@ APT = [
     "-o",
     "Dpkg::Options::=--force-confdef",
 ]
-QUIET = {"DEBIAN_FRONTEND": "noninteractive", "NEEDRESTART_MODE": "l"}
+# needrestart must restart nothing, and nobody would read its scan of all processes.
+QUIET = {"DEBIAN_FRONTEND": "noninteractive", "NEEDRESTART_MODE": "l", "NEEDRESTART_SUSPEND": "1"}
 
 
 def missing(names: Iterable[str], status: str) -> list[str]:
@@ -52,6 +54,11 @@ def missing(names: Iterable[str], status: str) -> list[str]:
 def planned(simulation: str) -> list[str]:
     """The packages that an `apt-get --simulate install` would set up: its `Inst name ...` lines, sorted."""
     return sorted({line.split()[1] for line in simulation.splitlines() if line.startswith("Inst ")})
+
+
+def configured(output: str) -> list[str]:
+    """The packages that an `apt-get install` has set up: dpkg's `Setting up name:arch (version) ...` lines, sorted."""
+    return sorted(set(re.findall(r"^Setting up ([^\s:]+)", output, re.MULTILINE)))
 
 
 def apt(*arguments: str, timeout: float = 600, check: bool = True, clock: Clock = REAL) -> Done:
@@ -179,25 +186,23 @@ def install(names: list[str], *, check: bool) -> list[str]:
     Returns the packages that were (with check: would be) set up. Raises Failed with what apt said.
     """
     wish = ["--no-install-recommends", "install", *names]
-    if not check and behind():
-        renew()
-    simulation = apt("--simulate", *wish, check=False)
-    if simulation.status and not check:
-        renew()
+    if check:
         simulation = apt("--simulate", *wish, check=False)
-    if simulation.status:
-        if check:  # package lists that are missing or old: a run would renew them first
-            return sorted(names)
-        raise Failed(f"apt can't install {', '.join(names)}: {simulation.err.strip()[-2000:]}")
-    plan = planned(simulation.out)
-    if not check:
-        with services_stay_down():
-            if apt(*wish, timeout=1800, check=False).status:
-                configure()
-                # And the lists may name files that the archive has replaced since.
-                renew()
-                apt(*wish, timeout=1800)
-    return plan
+        # It fails with package lists that are missing or old: a run would renew them first.
+        return sorted(names) if simulation.status else planned(simulation.out)
+    if behind():
+        renew()
+    with services_stay_down():
+        # No simulation first: it costs twice as much CPU as apt's share of the installation.
+        attempts = [apt(*wish, timeout=1800, check=False)]
+        if attempts[0].status:
+            configure()
+            # The lists may lack a name, or name files that the archive has replaced since.
+            renew()
+            attempts.append(apt(*wish, timeout=1800, check=False))
+    if attempts[-1].status:
+        raise Failed(f"apt can't install {', '.join(names)}: {attempts[-1].err.strip()[-2000:]}")
+    return configured("".join(attempt.out for attempt in attempts))
 
 
 def add_users(names: Sequence[str], *, check: bool) -> list[str]:

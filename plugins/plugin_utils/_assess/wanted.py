@@ -11,7 +11,7 @@ from dataclasses import dataclass, field, replace
 from ipaddress import ip_network
 from typing import Any
 
-from ansible_collections.holdfast.platform.plugins.plugin_utils._services import bundle_request
+from ansible_collections.holdfast.platform.plugins.plugin_utils._services import bundle_request, role_variables
 from ansible_collections.holdfast.platform.plugins.plugin_utils._services.catalogue import Catalogue, Service
 from ansible_collections.holdfast.platform.plugins.plugin_utils._site import flows
 from ansible_collections.holdfast.platform.plugins.plugin_utils._site.inputs import truth
@@ -169,11 +169,5 @@ def peers(site: Mapping[str, str], name: str) -> list[str]:
 
 def _requires(service: Service, variables: Mapping[str, Any], templar: Any, loader: Any) -> dict[str, Any]:
     """Return what a role wants of its hosts, `__<service>_requires`, as the role itself would read it; ports apart."""
-    internal, defaults = (service.directory / part / "main.yml" for part in ("vars", "defaults"))
-    name = f"__{service.name}_requires"
-    if not internal.is_file() or f"{name}:" not in internal.read_text(encoding="utf-8"):
-        return {}
-    own = loader.load_from_file(str(internal), trusted_as_template=True)
-    given = loader.load_from_file(str(defaults), trusted_as_template=True) if defaults.is_file() else {}
-    whole = templar.copy_with_new_env(available_variables={**given, **variables, **own})
-    return {key: whole.template(value) for key, value in own[name].items() if key not in ("ports", "unit")}
+    found = role_variables.read(service, "requires", variables, templar, loader, without=("ports", "unit"))
+    return dict(found or {})

@@ -1,7 +1,7 @@
 ---
 - name: Install the packages
   holdfast.platform.packages:
-    names: [prometheus-alertmanager]
+    names: "{{ __alertmanager_packages }}"
 
 # Read anew for each connection, but for those whom members trust among themselves.
 - name: Issue the certificates

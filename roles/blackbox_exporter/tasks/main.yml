@@ -1,7 +1,7 @@
 ---
 - name: Install the packages
   holdfast.platform.packages:
-    names: [prometheus-blackbox-exporter]
+    names: "{{ __blackbox_exporter_packages }}"
 
 # Read anew for each connection.
 - name: Issue the certificates

@@ -1,7 +1,7 @@
 ---
 - name: Install the packages
   holdfast.platform.packages:
-    names: "{{ ['nginx'] + (['prometheus-nginx-exporter'] if __nginx_exported else []) }}"
+    names: "{{ __nginx_packages }}"
 
 - name: Issue the certificates
   holdfast.platform.certificate:

@@ -1,4 +1,5 @@
 ---
+__nginx_packages: "{{ ['nginx'] + (['prometheus-nginx-exporter'] if __nginx_exported else []) }}"
 __nginx_unit: nginx.service
 # It runs where somebody asks. nginx itself lets in who shows a certificate, and hands the question on.
 __nginx_exported: "{{ lookup('holdfast.platform.sources', 'nginx', 'metrics') | length > 0 }}"

@@ -4,7 +4,7 @@
   block:
     - name: Install the packages
       holdfast.platform.packages:
-        names: [prometheus-node-exporter, dbus, openssl]
+        names: "{{ __node_exporter_packages }}"
 
     # Read anew for each connection.
     - name: Issue the certificates

@@ -1,4 +1,5 @@
 ---
+__node_exporter_packages: [prometheus-node-exporter, dbus, openssl]
 # Where nobody asks, there is nothing to run.
 __node_exporter_asked: "{{ lookup('holdfast.platform.sources', 'node_exporter', 'metrics') | length > 0 }}"
 

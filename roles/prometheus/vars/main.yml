@@ -1,4 +1,5 @@
 ---
+__prometheus_packages: [prometheus, promtool]
 __prometheus_unit: prometheus.service
 __prometheus_pki: /etc/holdfast/pki/prometheus
 __prometheus_self: "{{ prometheus_members | selectattr('name', 'equalto', inventory_hostname) | first }}"

@@ -61,6 +61,16 @@ def test_planned(simulation: str, expected: list[str]) -> None:
     assert planned(simulation) == expected
 
 
+def test_configured_packages_are_read_from_the_output_of_dpkg() -> None:
+    output = (
+        "Unpacking libpq5:amd64 (17.6-0+deb13u1) ...\r\n"
+        "Setting up libpq5:amd64 (17.6-0+deb13u1) ...\r\n"
+        "Setting up g++ (4:14.2.0-1) ...\n"
+        "Processing triggers for libc-bin (2.41-12) ...\n"
+    )
+    assert packages.configured(output) == ["g++", "libpq5"]
+
+
 @pytest.fixture
 def policy(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
     """Return where the policy is on this test's host."""

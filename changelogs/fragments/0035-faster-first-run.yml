@@ -1,0 +1,5 @@
+---
+minor_changes:
+  - site.yml - a first run installs the packages of all new services on a host in one apt transaction.
+  - restic - backups are uploaded to all repositories in parallel, so one that hangs delays no other.
+  - postgresql - HAProxy checks Patroni a third as often while the cluster has a leader. The next run reloads HAProxy.

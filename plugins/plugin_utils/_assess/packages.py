@@ -1,0 +1,30 @@
+# Copyright: (c) 2026, Holdfast contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The packages that a host can install in one transaction, before the roles of its new services run."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from typing import Any
+
+from ansible_collections.holdfast.platform.plugins.plugin_utils._services import role_variables
+from ansible_collections.holdfast.platform.plugins.plugin_utils._services.catalogue import Service
+
+
+def together(
+    services: Sequence[Service], seen: Mapping[str, Any], variables: Mapping[str, Any], templar: Any, loader: Any
+) -> dict[str, Any]:
+    """Return `names` and `before` for the module `packages`: `__<service>_packages` and `__<service>_before_packages`.
+
+    seen: as the module `assess` returns it. A service is left to its own role when the role may still refuse the host:
+    it has requirements, or the host has data of such a server.
+    """
+    names: dict[str, None] = {}
+    before: dict[str, str] = {}
+    data = seen.get("data", {})  # of new services only
+    for service in services:
+        if service.name in data and not data[service.name] and not role_variables.defines(service, "requires"):
+            names |= dict.fromkeys(role_variables.read(service, "packages", variables, templar, loader) or ())
+            before |= role_variables.read(service, "before_packages", variables, templar, loader) or {}
+    return {"names": list(names), "before": before}

@@ -1,0 +1,42 @@
+# Copyright: (c) 2026, Holdfast contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Read an internal variable of a role before the role runs."""
+
+from __future__ import annotations
+
+from collections.abc import Container, Mapping
+from typing import Any
+
+from ansible_collections.holdfast.platform.plugins.plugin_utils._services.catalogue import Service
+
+
+def defines(service: Service, name: str) -> bool:
+    """Tell whether the role's `vars/main.yml` has `__<service>_<name>`."""
+    file = service.directory / "vars/main.yml"
+    return file.is_file() and f"\n__{service.name}_{name}:" in "\n" + file.read_text(encoding="utf-8")
+
+
+def read(
+    service: Service,
+    name: str,
+    variables: Mapping[str, Any],
+    templar: Any,
+    loader: Any,
+    *,
+    without: Container[str] = (),
+) -> Any:
+    """Return `__<service>_<name>` as the role would see it on the current host; None when the role has none.
+
+    without: keys of a mapping that are left out without being evaluated.
+    """
+    if not defines(service, name):
+        return None
+    internal, defaults = (service.directory / part / "main.yml" for part in ("vars", "defaults"))
+    own = loader.load_from_file(str(internal), trusted_as_template=True)
+    given = loader.load_from_file(str(defaults), trusted_as_template=True) if defaults.is_file() else {}
+    whole = templar.copy_with_new_env(available_variables={**(given or {}), **variables, **own})
+    value = own[f"__{service.name}_{name}"]
+    if isinstance(value, Mapping):
+        return {key: whole.template(item) for key, item in value.items() if key not in without}
+    return whole.template(value)
