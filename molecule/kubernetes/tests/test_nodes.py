@@ -5,16 +5,20 @@
 
 from __future__ import annotations
 
+import base64
 import json
 
 import pytest
 
 from ansible_collections.holdfast.platform.plugins.plugin_utils._artifacts import lock
+from molecule.kubernetes.conftest import Cluster
 from tests.integration.conftest import ROOT, RunningLab
 from tests.runs import good
 from tests.waiting import eventually
 
 KUBECTL = "kubectl --kubeconfig /etc/kubernetes/admin.conf"
+JOIN_GROUP = "system:bootstrappers:kubeadm:default-node-token"
+METRICS_GROUP = "system:bootstrappers:holdfast-metrics"
 #: What the lock file has for nodes; other services have the rest.
 PROGRAMS = "cni-plugins,containerd,coredns,etcd,flannel,kube-network-policies,kubernetes,metrics-server,pause"
 
@@ -89,7 +93,19 @@ def test_nodes_have_what_mirror_list_tells_and_nothing_else(lab: RunningLab) -> 
     assert fetched == listed
 
 
-def test_nothing_is_left_that_lets_a_host_join_under_any_name(lab: RunningLab) -> None:
-    """A worker joined as itself; that with which the cluster was founded lasted two minutes."""
-    tokens = f"{KUBECTL} -n kube-system get secrets --field-selector type=bootstrap.kubernetes.io/token -o name"
-    eventually(lambda: not lab.run(lab.group("kubernetes")[0], tokens), 180, "no token is left")
+def test_nothing_is_left_that_lets_a_host_join_under_any_name(cluster: Cluster) -> None:
+    """Workers join under their own names, and the token of `kubeadm init` expires after two minutes.
+
+    Prometheus authenticates with a bootstrap token too. That one stays, and must not be able to request a certificate.
+    """
+
+    def groups() -> list[str]:
+        tokens = cluster.live("-n kube-system secrets --field-selector type=bootstrap.kubernetes.io/token")["items"]
+        return [base64.b64decode(token["data"]["auth-extra-groups"]).decode() for token in tokens]
+
+    def may_join(group: str) -> str:
+        holder = f"--as system:bootstrap:abcdef --as-group system:bootstrappers --as-group {group}"
+        return cluster.kubectl(f"auth can-i create certificatesigningrequests {holder}", check=False).strip()
+
+    eventually(lambda: groups() == [METRICS_GROUP], 180, "only the token of Prometheus is left")
+    assert (may_join(METRICS_GROUP), may_join(JOIN_GROUP)) == ("no", "yes")
