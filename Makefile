@@ -163,76 +163,47 @@ zone-heal: venv ## connect it again, start its hosts
 
 ## Tests
 
-.PHONY: test test-full lint unit sanity integration molecule chaos alerts-test bench
+tiers := .venv/bin/python -m tests.tiers
+# Scenarios have a lab of their own, `molecule`, unless LAB is given on the command line.
+scenario_lab = $(if $(filter command line,$(origin LAB)),--lab '$(LAB)')
+
+.PHONY: test-fast test test-ci test-changed test-full lint unit sanity integration molecule chaos alerts-test bench
+test-fast: venv ## ruff, mypy and the unit tests that start no Ansible; no root, no containers
+	@$(tiers) fast
+
 ifdef SCENARIO
 test: molecule
 else ifdef CHANGED
-# Not $(MAKE): a dry run would run this line, and ask git.
 test: venv
-	@scenarios=$$(.venv/bin/python -m tests.changed '$(CHANGED)') && make --jobs=2 sanity lint unit && \
-		for scenario in $$scenarios; do make molecule SCENARIO=$$scenario || exit 1; done
+	@$(tiers) changed --since '$(CHANGED)' $(scenario_lab)
 else
-# What needs no lab runs side by side: the sanity tests keep one core busy at most.
-test: export HOLDFAST_FAULTS_UNTIL := $(shell echo $$(($$(date +%s) + 55 * 60)))
-test: venv ## the whole proof that a change needs; SCENARIO=x runs one Molecule scenario only, CHANGED=HEAD~5 those that a change since then concerns
-	@$(MAKE) --jobs=2 sanity lint unit$(if $(HOLDFAST_TEST_FULL),, ON=newest)
-	@$(MAKE) integration LAB=test; status=$$?; $(MAKE) lab-down LAB=test && exit $$status
-	@$(MAKE) molecule
-	@$(if $(HOLDFAST_TEST_FULL),exit 0;) if [ $$(date +%s) -lt $$HOLDFAST_FAULTS_UNTIL ]; then make unit ON=older; else \
-		echo 'SKIPPED unit tests on the oldest Python: no time left; make unit ON=older' >&2; fi
+test: venv ## all linters and unit tests, and the default lab end to end; SCENARIO=x for one scenario, CHANGED=HEAD~5 for what a change concerns
+	@$(tiers) $(if $(HOLDFAST_TEST_FULL),everything,default) $(scenario_lab)
 endif
 
-test-full: export HOLDFAST_TEST_FULL := 1
-test-full: test ## and what takes longer: drills, upgrades, replacements, every fault; SCENARIO=x for one
+test-ci: venv ## `make test`, then the site `full`: deploy, 0 changed, verify
+	@$(tiers) ci $(scenario_lab)
 
-lint: venv ## ansible-lint, yamllint, ruff, mypy
-	ruff check .
-	ruff format --check .
-	mypy
-	yamllint -s .
-	ansible-lint --strict
+test-changed: venv ## list the scenarios and integration tests that the change since REV=HEAD~5 concerns, with durations; runs nothing
+	@.venv/bin/python -m tests.changed '$(or $(REV),HEAD)'
+
+test-full: export HOLDFAST_TEST_FULL := 1
+test-full: test ## everything, with the tests marked `full`: drills, upgrades, replacements, every fault; SCENARIO=x for one
+
+lint: venv ## ansible-lint, yamllint, actionlint, ruff, mypy
+	@$(tiers) lint
 
 unit: venv ## unit tests, on the newest and the oldest Python here, each with its ansible-core (test-full: all), or ON=newest, ON=older; ARGS for pytest
-	@for version in $$(tests/venv.sh pythons$(if $(HOLDFAST_TEST_FULL),, | sed '1!{$$!d}')); do \
-		if [ -z "$$venv" ]; then venv=.venv parts=tests/unit; [ '$(ON)' != older ] || continue; else [ '$(ON)' != newest ] || break; \
-			venv=.cache/venvs/$$version parts='tests/unit/plugins tests/unit/roles'; tests/venv.sh make $$venv unit $$version || exit 1; fi; \
-		echo "unit tests on Python $$version, $$($$venv/bin/ansible --version | sed -n 1p)"; \
-		$$venv/bin/python -m pytest -q -n auto $(or $(ARGS),$$parts) || exit 1; \
-	done
+	@$(tiers) unit --on '$(ON)' -- $(ARGS)
 
 sanity: venv ## ansible-test sanity on an export of the checkout, without containers; ARGS names single tests
-	@python -m tests.sanity $(ARGS)
+	@$(tiers) sanity -- $(ARGS)
 
 integration: lab ## tests that need a lab: its hosts, networks and zones, for real; ARGS for pytest
-	@.venv/bin/python -m pytest -q -n 2 $(if $(HOLDFAST_TEST_FULL),,-m 'not full') $(or $(ARGS),tests/integration)
+	@$(tiers) integration --lab '$(LAB)' -- $(ARGS)
 
-# `site` has every service that there is, and breaks each; the scenarios of single services go deeper.
-comma := ,
-all := $(patsubst molecule/%/molecule.yml,%,$(wildcard molecule/*/molecule.yml))
-run = $(or $(called_$(SCENARIO)),$(SCENARIO),$(if $(HOLDFAST_TEST_FULL),$(all),site))
-# Scenarios that go by one more name.
-called_edge := nginx kong kong_database
-called_monitoring := prometheus
-# What nodes of Kubernetes need of the mirror.
-of_nodes := kubernetes,etcd,containerd,cni-plugins,coredns,flannel,kube-network-policies,metrics-server,pause
-
-molecule: export MOLECULE_GLOB := molecule/*/molecule.yml
-molecule: LAB = molecule
-molecule: export HOLDFAST_LAB = $(LAB)
-# One at a time: they share the lab. Status 75 says that another run has it. Its state is its own: that of a
-# run which was killed would let molecule take hosts for made that are gone.
-molecule: NAMES = $(if $(filter kubernetes shared_hosts,$(run)),$(if $(SCENARIO),$(of_nodes)),consul,collector$(if $(filter elasticsearch logs,$(run)),$(comma)jaeger))
-molecule: scenarios = $(foreach name,$(filter-out $(lacking),$(run)),--scenario-name $(name))
-# Those whose program only its vendor has, and this machine has not.
-molecule: lacking := $(foreach name,kong loki,$(if $(filter $(name)%,$(run)),$(if $(shell .venv/bin/python -m tests.lab.vendor $(name) 2>&1),$(filter $(name)%,$(run)))))
-molecule: venv $(if $(filter consul elasticsearch kubernetes logs loki shared_hosts site,$(run)),mirror) ## Molecule scenarios, each on fresh hosts; SCENARIO=x for one, LAB=molecule
-	@$(if $(SCENARIO)$(HOLDFAST_TEST_FULL),,echo 'SKIPPED scenarios $(filter-out default site,$(all)): only by name (make test SCENARIO=...), for a change that concerns them (CHANGED=...), or in make test-full' >&2;) \
-		$(foreach name,$(lacking),.venv/bin/python -m tests.lab.vendor $(firstword $(subst _, ,$(name))) 2>&1 | sed 's/^/SKIPPED $(name): /' >&2;) \
-		$(if $(scenarios),,exit 0;) \
-		mkdir -p .cache; state=$$(mktemp -d); \
-		HOLDFAST_FAILURES=$$state/failures MOLECULE_EPHEMERAL_DIRECTORY=$$state/molecule \
-		flock --close --nonblock --conflict-exit-code 75 .cache/molecule-$(LAB).lock molecule test $(scenarios); \
-		status=$$?; test ! -f $$state/failures || cat $$state/failures >&2; rm -r $$state; exit $$status
+molecule: venv ## Molecule scenarios, each on fresh hosts; SCENARIO=x for one, LAB=molecule, ARGS for `molecule test`
+	@$(tiers) molecule --scenario '$(SCENARIO)' $(scenario_lab) -- $(ARGS)
 
 chaos: lab ## faults under load, judged by a ledger, on the site of LAB; SERVICE=postgresql, FAULT=zone-kill for one, SEED=7
 	@.venv/bin/python -m tests.chaos --service '$(SERVICE)' $(if $(FAULT),--fault '$(FAULT)') $(if $(SEED),--seed '$(SEED)')

@@ -18,6 +18,7 @@ build_ignore:
   - .cache
   - .ci
   - .config
+  - .github
   - .gitignore
   - .lab
   - .mypy_cache

@@ -1,10 +1,10 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Name the Molecule scenarios that a change concerns: ``python -m tests.changed HEAD~5``.
+"""List the scenarios and integration tests that a change concerns: ``python -m tests.changed HEAD~5``.
 
-The change is all since that commit, what is not committed included. A scenario is concerned when a file that it uses
-has changed: of its services, of what these come after, of the playbooks that it runs, and of the plugins of all these.
+The change is everything since that commit, uncommitted files included. A test is concerned when a file that it uses has
+changed: of its services, of the services that these depend on, of the playbooks that it runs, or of their plugins.
 """
 
 from __future__ import annotations
@@ -14,10 +14,13 @@ import re
 import subprocess
 import sys
 from collections.abc import Collection, Iterator, Mapping
+from dataclasses import dataclass
 from functools import cache
 from pathlib import Path
 
 import yaml
+
+from tests import scenarios
 
 ROOT = Path(__file__).parents[1]
 #: What every scenario uses, whatever it tests.
@@ -31,6 +34,8 @@ SHARED = (
     "pyproject.toml",
     "tests/lab",
 )
+#: What every integration test uses.
+SHARED_BY_INTEGRATION = ("ansible.cfg", "meta/runtime.yml", "pyproject.toml", "tests/integration/conftest.py")
 #: Files that belong together: a change of one is a change of all. Descriptors are read where their roles don't run.
 TOGETHER = re.compile(
     r"(?!.*/meta/service\.yml$)(\.config/molecule|(?:roles|molecule|inventories)/[^/]+|tests/lab)(?:/|$)"
@@ -45,10 +50,18 @@ READERS = {
 COLLECTION = "ansible_collections.holdfast.platform."
 
 
-def concerned(changed: Collection[str], files: Mapping[str, str]) -> dict[str, str]:
-    """Return the scenarios that a change concerns, and why: the changed file, and who uses it.
+@dataclass(frozen=True)
+class Concerned:
+    """Scenarios by name and integration tests by path, each with its reason: the changed file, and who uses it."""
 
-    changed: paths in the checkout, also of files that are gone. files: the text of each file of the checkout.
+    scenarios: Mapping[str, str]
+    integration: Mapping[str, str]
+
+
+def concerned(changed: Collection[str], files: Mapping[str, str]) -> Concerned:
+    """Return what a change concerns.
+
+    changed: paths in the checkout, also of deleted files. files: the text of each file of the checkout.
     """
     changes = {part(path): path for path in sorted(changed, reverse=True) if not path.endswith(".md")}
     parts: dict[str, list[str]] = {}
@@ -61,21 +74,35 @@ def concerned(changed: Collection[str], files: Mapping[str, str]) -> dict[str, s
         found = (part(other) for path in parts.get(name, ()) for other in uses(path, files))
         return tuple(dict.fromkeys(other for other in found if other != name))
 
-    def why(scenario: str) -> str:
-        """The shortest way from a scenario to something that has changed; empty when there is none."""
-        ways: list[tuple[str, ...]] = [(name,) for name in (f"molecule/{scenario}", *SHARED)]
+    def why(test: str, *shared: str) -> str:
+        """The shortest path from a test to a changed file; empty when there is none."""
+        ways: list[tuple[str, ...]] = [(name,) for name in (test, *shared)]
         seen = {name for way in ways for name in way}
         for way in ways:
             if way[0] in changes:
-                users = (name for name in way[1:] if name != f"molecule/{scenario}")
+                users = (name for name in way[1:] if name != test)
                 return ", used by ".join(filter(None, (changes[way[0]], ", ".join(users))))
             new = [name for name in used(way[0]) if name not in seen]
             seen.update(new)
             ways += [(name, *way) for name in new]
         return ""
 
-    scenarios = sorted(path.split("/")[1] for path in files if re.fullmatch("molecule/[^/]+/converge.yml", path))
-    return {scenario: reason for scenario in scenarios if (reason := why(scenario))}
+    def fixtures(test: str) -> list[str]:
+        """What an integration test uses without importing it: its directory, and the site that it deploys."""
+        directory = test.rpartition("/")[0]
+        beside = (
+            [] if directory == "tests/integration" else [path for path in files if path.startswith(f"{directory}/")]
+        )
+        deploys = "playbooks/site.yml" in used(test)
+        roles = [f"roles/{name}" for name in carried("inventories/lab/site.yml", files)] if deploys else []
+        return [*SHARED_BY_INTEGRATION, *(path for path in beside if "/test_" not in path), *roles]
+
+    names = sorted(path.split("/")[1] for path in files if re.fullmatch("molecule/[^/]+/converge.yml", path))
+    tests = sorted(path for path in files if re.fullmatch(r"tests/integration/(.+/)?test_\w+\.py", path))
+    return Concerned(
+        {name: reason for name in names if (reason := why(f"molecule/{name}", *SHARED))},
+        {test: reason for test in tests if (reason := why(test, *fixtures(test)))},
+    )
 
 
 def part(path: str) -> str:
@@ -146,25 +173,43 @@ def git(*words: str) -> list[str]:
     return [path for path in said.split("\0") if path]
 
 
-def main(commit: str) -> int:
-    """Print the scenarios, and to people the reason for each."""
+def since(commit: str) -> Concerned:
+    """Return what the change since a commit concerns. Raises LookupError for an unknown commit or a broken file."""
     try:
         new = git("ls-files", "-z", "--others", "--exclude-standard")
         changed = git("diff", "-z", "--name-only", "--no-renames", "--merge-base", commit, "--")
         known = [path for path in (*git("ls-files", "-z"), *new) if (ROOT / path).is_file()]
         files = {path: (ROOT / path).read_text(encoding="utf-8", errors="replace") for path in known}
-        found = concerned({*changed, *new}, files)
+        return concerned({*changed, *new}, files)
     except subprocess.CalledProcessError as error:
-        print(f"error: CHANGED={commit}: {error.stderr.strip()}", file=sys.stderr)
-        return 2
+        raise LookupError(f"revision {commit}: {error.stderr.strip()}") from error
     except (SyntaxError, yaml.YAMLError) as error:
-        print(f"error: a file can't be read: {error}", file=sys.stderr)
+        raise LookupError(f"a file cannot be read: {error}") from error
+
+
+def explain(found: Concerned) -> Iterator[str]:
+    """Yield a line for each scenario, with its usual duration, and for each integration test; then the sum."""
+    known = scenarios.load()
+    minutes = {name: known[name].minutes for name in found.scenarios}
+    for name, reason in found.scenarios.items():
+        yield f"scenario {name} ({f'{minutes[name]} min' if minutes[name] else 'not measured'}): {reason}"
+    for test, reason in found.integration.items():
+        yield f"{test}: {reason}"
+    unmeasured = [name for name in minutes if not minutes[name]]
+    yield (
+        f"{len(minutes)} scenarios, {sum(filter(None, minutes.values()))} min"
+        + (f" without the {len(unmeasured)} that are not measured" if unmeasured else "")
+        + f"; {len(found.integration)} files of integration tests"
+    )
+
+
+def main(commit: str) -> int:
+    """Print what a change concerns, without running anything."""
+    try:
+        print(*explain(since(commit)), sep="\n")
+    except LookupError as error:
+        print(f"error: {error}", file=sys.stderr)
         return 2
-    for scenario, reason in found.items():
-        print(f"scenario {scenario}: {reason}", file=sys.stderr)
-    if not found:
-        print("no scenario is concerned", file=sys.stderr)
-    print("\n".join(found))
     return 0
 
 

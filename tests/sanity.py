@@ -25,8 +25,8 @@ ROOT = Path(__file__).parents[1]
 CACHE = ROOT / ".cache" / "sanity"
 HOME = CACHE / "home"
 EXPORT = CACHE / "ansible_collections" / "holdfast" / "platform"
-# Not part of the archive: ruff and mypy judge it.
-NOT_SHIPPED = ("collections/", "molecule/", "tests/")
+# Not part of the archive: ruff checks it.
+NOT_SHIPPED = (".github/", "collections/", "molecule/", "tests/")
 # What is not held against us, with reasons. ansible-test wants one such file for each version of core.
 IGNORED = ROOT / "tests" / "sanity-ignore.txt"
 
@@ -145,8 +145,11 @@ def main(tests: list[str]) -> int:
         env=environment,
         check=False,
     )
-    for name, why in skipped.items():
-        print(f"SKIPPED sanity test {name}: {why}")
+    reasons = [f"{name} {why}" for name, why in skipped.items()]
+    if reports := os.environ.get("HOLDFAST_REPORTS"):
+        Path(reports, "skipped.txt").write_text("\n\n".join(reasons), encoding="utf-8")
+    else:
+        print(*(f"SKIPPED: {reason}" for reason in reasons), sep="\n")
     return done.returncode
 
 

@@ -1,5 +1,5 @@
 ---
-# Owns create and destroy, which the others ask for. The whole site is what the scenario `postgresql` converges.
+# Owns create and destroy, which the other scenarios share.
 scenario:
   name: default
   test_sequence:

@@ -1,6 +1,5 @@
 ---
 # A kubeadm cluster across three zones: it forms, keeps what is declared, carries traffic, and comes back from a copy.
-# Not part of `make test`: its programs take half an hour to build on a machine that has none of them.
 scenario:
   name: kubernetes
 ansible:

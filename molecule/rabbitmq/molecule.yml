@@ -2,7 +2,7 @@
 # RabbitMQ across three zones: it forms, loses members and whole hosts, takes settings, and refuses bad ones.
 scenario:
   name: rabbitmq
-  # Check mode and second runs are proven by the scenario `postgresql`, for the whole site.
+  # Check mode and second runs are covered by the scenarios `smoke`, `full` and `site`.
   test_sequence: [create, prepare, converge, verify, side_effect, destroy]
 ansible:
   executor:

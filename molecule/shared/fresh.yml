@@ -1,7 +1,15 @@
 ---
-# Every scenario starts on hosts where nothing was done yet, on a site without secrets. A lab comes up in seconds.
+# Every scenario starts on empty hosts, on a site without secrets.
 - name: Remove the lab
   ansible.builtin.import_playbook: ../default/destroy.yml
 
-- name: Bring up a new one
-  ansible.builtin.import_playbook: ../default/create.yml
+- name: Create the lab
+  hosts: localhost
+  connection: local
+  gather_facts: false
+  tasks:
+    - name: Start the hosts of the scenario's site
+      ansible.builtin.command:
+        argv: ["{{ ansible_playbook_python }}", -m, tests.lab, up]
+        chdir: "{{ lookup('env', 'MOLECULE_PROJECT_DIRECTORY') }}"
+      changed_when: true

@@ -1,31 +1,38 @@
 ---
-# Runs tests of the scenario against its hosts: those in tests/, which change nothing, or another directory; with `testinfra_site` those of all services
-# that the site has. What `make test-full` adds is marked `full`.
+# Runs pytest against the scenario's hosts.
+#   testinfra_directory  `tests` (the default), which change nothing, or another directory of the scenario
+#   testinfra_scenarios  take that directory from these scenarios instead of the current one
+#   testinfra_site       take it from the scenario of every service that the site has
+#   testinfra_marks      a pytest expression; by default all tests, and those marked `full` only in `make test-full`
 - name: Testinfra
   hosts: localhost
   connection: local
   gather_facts: false
   vars:
+    testinfra_root: "{{ lookup('env', 'MOLECULE_PROJECT_DIRECTORY') }}"
+    testinfra_reports: "{{ lookup('env', 'HOLDFAST_REPORTS') }}"
     testinfra_services: >-
       {{ groups | dict2items | selectattr('value') | map(attribute='key') | sort
-         if testinfra_site | default(false) else [lookup('env', 'MOLECULE_SCENARIO_NAME')] }}
+         if testinfra_site | default(false) else testinfra_scenarios | default([lookup('env', 'MOLECULE_SCENARIO_NAME')]) }}
     testinfra_paths: >-
-      {{ [lookup('env', 'MOLECULE_PROJECT_DIRECTORY') ~ '/molecule'] | product(testinfra_services, [testinfra_directory | default('tests')])
-         | map('join', '/') | select('exists') }}
+      {{ [testinfra_root ~ '/molecule'] | product(testinfra_services, [testinfra_directory | default('tests')]) | map('join', '/') | select('exists') }}
   tasks:
+    # Under `make test` the JUnit file decides, so that a failed test does not keep the later steps from running.
     - name: Run the tests
       ansible.builtin.command:
         argv: >-
           {{ [ansible_playbook_python, '-m', 'pytest', '-q', '-p', 'no:cacheprovider', '--durations=15',
               '-m', testinfra_marks | default('full or not full' if lookup('env', 'HOLDFAST_TEST_FULL') else 'not full'), '--hosts=ansible://all',
-              '--ansible-inventory=' ~ lookup('env', 'MOLECULE_PROJECT_DIRECTORY') ~ '/inventories/' ~ (lookup('env', 'HOLDFAST_SITE') or 'lab')]
+              '--ansible-inventory=' ~ testinfra_root ~ '/inventories/' ~ (lookup('env', 'HOLDFAST_SITE') or 'lab')]
+              + (['--junitxml=' ~ testinfra_reports ~ '/' ~ now().strftime('%H%M%S%f') ~ '.xml'] if testinfra_reports else [])
               + testinfra_paths }}
-        chdir: "{{ lookup('env', 'MOLECULE_PROJECT_DIRECTORY') }}"
+        chdir: "{{ testinfra_root }}"
       environment:
-        ANSIBLE_CALLBACKS_ENABLED: ""     # what fails in the runs of a test is the test's own business
+        ANSIBLE_CALLBACKS_ENABLED: ""     # a run that fails inside a test is for the test to judge
       changed_when: false
-      register: said
+      failed_when: testinfra_run.rc != 0 and not (testinfra_run.rc == 1 and 'generated xml file' in testinfra_run.stdout)
+      register: testinfra_run
 
-    - name: Tell what ran, and how long it took
+    - name: Show the output of pytest
       ansible.builtin.debug:
-        msg: "{{ said.stdout_lines }}"
+        msg: "{{ testinfra_run.stdout_lines }}"

@@ -1,6 +1,5 @@
 ---
 # The etcd of databases and control planes of Kubernetes on the same hosts, and a network plugin of the site's own.
-# Not part of `make test`: its programs take half an hour to build on a machine that has none of them.
 scenario:
   name: shared_hosts
 ansible:

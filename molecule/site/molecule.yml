@@ -1,8 +1,8 @@
 ---
-# The site with every service: check mode on fresh hosts, two runs, and then each service is looked at from outside and broken on purpose. The scenarios
-# of the services do the same for one alone, and run by name.
+# The site `full`: check mode on empty hosts and on deployed ones, and the read-only tests of each of its services.
 scenario:
   name: site
+  test_sequence: [create, prepare, check, converge, side_effect ../shared/unchanged_in_check_mode.yml, verify, destroy]
 ansible:
   executor:
     args:

@@ -118,7 +118,7 @@ def main() -> None:
     settings: dict[str, Any] = json.load(sys.stdin)
     here = Path(__file__).resolve().parent
     sys.path.insert(0, str(here))
-    from client import Client  # type: ignore[import-not-found]
+    from client import Client
 
     journal = (here / "journal").open("w", encoding="utf-8")
     if child := os.fork():

@@ -45,7 +45,7 @@ def new_lab(name: str, *options: str) -> Iterator[RunningLab]:
         make("lab-down")
 
 
-class ByLab(LoadScopeScheduling):  # type: ignore[misc]
+class ByLab(LoadScopeScheduling):
     """Tests with a lab of their own run beside the others, which share the hosts of one."""
 
     def _split_scope(self, nodeid: str) -> str:

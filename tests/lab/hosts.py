@@ -160,7 +160,7 @@ def first_files(host: Host, site: Site, proxy: str, authorized: str, key: tuple[
 
 def create(client: docker.DockerClient, name: str, config: dict[str, Any], files: bytes | None = None) -> str:
     """Make a container and put its first files into it; returns its id. It is not started."""
-    identity: str = client.api.create_container_from_config(config, name)["Id"]  # type: ignore[no-untyped-call]
+    identity: str = client.api.create_container_from_config(config, name)["Id"]
     if files is not None:
         client.api.put_archive(identity, "/", files)
     return identity

@@ -7,7 +7,8 @@ from __future__ import annotations
 
 import pytest
 
-from tests.changed import concerned
+from tests.changed import Concerned, concerned, explain, main
+from tests.scenarios import Scenario
 
 PLUGINS = "from ansible_collections.holdfast.platform.plugins"
 FILES = {
@@ -48,6 +49,9 @@ FILES = {
     "molecule/shared/fresh.yml": "",
     "tests/clients.py": "from . import waiting",
     "tests/waiting.py": "",
+    "tests/integration/test_deploy.py": "lab.make('site')",
+    "tests/integration/queue/test_queue.py": "",
+    "tests/integration/queue/play.yml": "- holdfast.platform.queue_state:",
     "tests/lab/hosts.py": "",
 }
 ALL = ["cache", "queue", "whole"]
@@ -86,13 +90,46 @@ ALL = ["cache", "queue", "whole"]
     ],
 )
 def test_a_change_concerns(changed: str, scenarios: list[str]) -> None:
-    assert list(concerned([changed], FILES)) == scenarios
+    assert list(concerned([changed], FILES).scenarios) == scenarios
 
 
 def test_the_reason_is_the_shortest_way() -> None:
     changed = ["plugins/module_utils/_cache.py", "docs/site.md"]
-    assert concerned(changed, FILES)["cache"] == (
+    assert concerned(changed, FILES).scenarios["cache"] == (
         "plugins/module_utils/_cache.py, used by plugins/modules/cache_state.py, roles/cache"
     )
-    assert concerned([*changed, "molecule/cache/verify.yml"], FILES)["cache"] == "molecule/cache/verify.yml"
-    assert concerned([], FILES) == {}
+    assert concerned([*changed, "molecule/cache/verify.yml"], FILES).scenarios["cache"] == "molecule/cache/verify.yml"
+    assert concerned([], FILES) == Concerned({}, {})
+
+
+@pytest.mark.parametrize(
+    ("changed", "tests"),
+    [
+        pytest.param("tests/integration/test_deploy.py", ["test_deploy.py"], id="the test itself"),
+        pytest.param("roles/cache/tasks/main.yml", ["test_deploy.py"], id="a role of the site that it deploys"),
+        pytest.param("roles/queue/tasks/main.yml", [], id="a role of another site"),
+        pytest.param("tests/integration/queue/play.yml", ["queue/test_queue.py"], id="a file beside it"),
+        pytest.param("plugins/modules/queue_state.py", ["queue/test_queue.py"], id="a module that this file calls"),
+        pytest.param("tests/integration/conftest.py", ["queue/test_queue.py", "test_deploy.py"], id="shared fixtures"),
+        pytest.param("molecule/shared/fresh.yml", [], id="what only scenarios use"),
+    ],
+)
+def test_a_change_selects_integration_tests(changed: str, tests: list[str]) -> None:
+    assert list(concerned([changed], FILES).integration) == [f"tests/integration/{test}" for test in tests]
+
+
+def test_the_listing_has_durations_and_their_sum(monkeypatch: pytest.MonkeyPatch) -> None:
+    known = {"cache": Scenario("cache", 7), "queue": Scenario("queue"), "whole": Scenario("whole", 12)}
+    monkeypatch.setattr("tests.scenarios.load", lambda: known)
+    assert list(explain(Concerned(dict.fromkeys(known, "a.yml"), {"test_x.py": "b.py"}))) == [
+        "scenario cache (7 min): a.yml",
+        "scenario queue (not measured): a.yml",
+        "scenario whole (12 min): a.yml",
+        "test_x.py: b.py",
+        "3 scenarios, 19 min without the 1 that are not measured; 1 files of integration tests",
+    ]
+
+
+def test_an_unknown_revision_is_named(capsys: pytest.CaptureFixture[str]) -> None:
+    assert main("no-such-revision") == 2
+    assert "error: revision no-such-revision: " in capsys.readouterr().err

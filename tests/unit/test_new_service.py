@@ -15,6 +15,7 @@ import pytest
 from tests.new_service.__main__ import ROOT, main
 
 
+@pytest.mark.ansible
 def test_it_passes_the_house_tests(tmp_path: Path) -> None:
     """In a copy of the checkout, as the tests look at all that is there; but for those of other roles and of pages."""
     ls = ["git", "ls-files", "-z", "--cached", "--others", "--exclude-standard"]

@@ -134,7 +134,7 @@ def test_a_backup_leaves_most_of_the_throughput(lab: RunningLab) -> None:
             if backing:
                 lab.run(host, f"systemd-run -q --unit=holdfast-test-copies bash -c '{copies}'")
             said = as_postgres(lab, host, f"{PGBENCH} -n -c 4 -T 8 bench")
-            found[backing].append(float(re.search(r"tps = ([\d.]+)", said)[1]))  # type: ignore[index]
+            found[backing].append(float(re.search(r"tps = ([\d.]+)", said)[1]))
             if backing:
                 lab.run(host, "systemctl stop holdfast-test-copies")
                 eventually(lambda: not copying(lab, host), 120, "the copy is done")

@@ -124,6 +124,7 @@ def test_a_time_that_can_not_be_reached_is_refused_before_anything_changes(
     }
 
 
+@pytest.mark.smoke
 def test_a_time_is_reached_within_a_second_and_all_is_as_declared_again(
     lab: RunningLab, cluster: Cluster, psql: Psql, ledger: Ledger, tmp_path: Path
 ) -> None:

@@ -79,6 +79,7 @@ def test_a_fault_under_load_loses_no_acknowledged_commit(
     round_of(service, fault, capsys)
 
 
+@pytest.mark.smoke
 def test_a_lost_zone_loses_no_commit_verify_names_it_and_a_run_afterwards_changes_nothing(
     lab: RunningLab, service: PostgreSQL, tmp_path: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:

@@ -21,6 +21,7 @@ WRITER = "app-c1"
 EVERY = (*OWN, APP)
 
 
+@pytest.mark.smoke
 def test_every_kind_at_once_while_two_hosts_write(
     rotation: Rotation, lab: RunningLab, capsys: pytest.CaptureFixture[str]
 ) -> None:

@@ -2,11 +2,12 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Keeps what failed, so that `make molecule` can say it last: molecule ends with destroying the hosts and a recap."""
+"""Record failed tasks for the final table of `make test`: Molecule itself ends with destroying the hosts."""
 
 from __future__ import annotations
 
 import os
+import re
 from pathlib import Path
 from typing import Any
 
@@ -16,27 +17,24 @@ DOCUMENTATION = """
 name: failures
 type: aggregate
 short_description: Keep what failed for the end
-description: Appends what failed to the file that HOLDFAST_FAILURES names, if it names one.
+description: Appends what failed to failed.txt in the directory that HOLDFAST_REPORTS names, if it is set.
 """
 
 
-class CallbackModule(CallbackBase):  # type: ignore[misc]
+class CallbackModule(CallbackBase):
     CALLBACK_VERSION = 2.0
     CALLBACK_TYPE = "aggregate"
     CALLBACK_NAME = "failures"
 
     def _keep(self, result: Any, ignore_errors: bool = False) -> None:
-        kept = os.environ.get("HOLDFAST_FAILURES")
+        kept = os.environ.get("HOLDFAST_REPORTS")
         if ignore_errors or not kept:
             return
         said = result._result
-        # pytest marks reasons with an E; its last lines name the failed tests.
-        out = said.get("stdout_lines", [])
-        reasons = [line[:300] for line in out if line.startswith("E  ")]
-        lines = [str(said.get("msg", "")), *reasons[:20], *out[-4:], *said.get("stderr_lines", [])[-3:]]
+        lines = [str(said.get("msg", "")), *said.get("stdout_lines", [])[-4:], *said.get("stderr_lines", [])[-3:]]
         scenario = os.environ.get("MOLECULE_SCENARIO_NAME", "")
         text = "\n  ".join([f"{scenario}: {result._task.get_name()} on {result._host.get_name()}", *lines])
-        with Path(kept).open("a", encoding="utf-8") as file:
-            file.write(f"{text}\n")
+        with Path(kept, "failed.txt").open("a", encoding="utf-8") as file:
+            file.write(re.sub(r"\n\s*\n", "\n  ", text) + "\n\n")  # one paragraph for each failure
 
     v2_runner_on_failed = v2_runner_on_unreachable = _keep

@@ -17,8 +17,8 @@ from contextlib import suppress
 from pathlib import Path
 from typing import Any
 
-import pika  # type: ignore[import-not-found]
-from pika.exceptions import UnroutableError  # type: ignore[import-not-found]
+import pika
+from pika.exceptions import UnroutableError
 
 
 class Client:

@@ -26,7 +26,7 @@ from pathlib import Path
 HERE = Path(__file__).parent
 sys.path.insert(0, str(HERE))
 # the copy beside this file, on the host
-from engine import engine, store, watch, wire  # type: ignore[import-not-found]  # noqa: E402
+from engine import engine, store, watch, wire  # noqa: E402
 
 
 def snapshot(tree: Path, *, identity: bool = True) -> dict:

@@ -81,4 +81,4 @@ def test_content_is_taken_and_stays(cluster: Cluster, client: kube.Client, tmp_p
     defaults = apply.run(rendered(tmp_path / "defaults", {})["objects"], check=False)
     assert "StorageClass.storage.k8s.io shared-filesystem" in defaults.pruned
     assert "DaemonSet.apps kube-system/kube-proxy" in defaults.configured
-    assert cluster.live("-n", "kube-system", "service", "kube-dns")["spec"]["clusterIP"] == "10.96.0.10"  # type: ignore[index]
+    assert cluster.live("-n", "kube-system", "service", "kube-dns")["spec"]["clusterIP"] == "10.96.0.10"

@@ -12,7 +12,7 @@ import pytest
 
 from .conftest import Cluster
 
-pytestmark = pytest.mark.full  # the scenario `site` has the common way
+pytestmark = pytest.mark.full  # the scenario `smoke` covers the common path
 
 BASE: dict[str, Any] = {
     "ttl": 20,

@@ -14,7 +14,7 @@ import pytest
 
 from .conftest import HOME, HOST, Cluster
 
-pytestmark = pytest.mark.full  # the scenario `site` has the common way
+pytestmark = pytest.mark.full  # the scenario `smoke` covers the common path
 
 #: Quotes, a backslash, a dollar, and characters that SASLprep changes.
 PASSWORD = 'it\'s a \\ "p\u00e4ss\u00adw\u00f6rd" $x \u2168'

@@ -45,7 +45,7 @@ INJECTED = re.compile(
 
 def load(path: Path) -> Any:
     """Read a YAML file; None when there is none."""
-    return yaml.safe_load(path.read_text(encoding="utf-8")) if path.is_file() else None
+    return yaml.load(path.read_text(encoding="utf-8"), Loader=yaml.CSafeLoader) if path.is_file() else None
 
 
 # The service contract

@@ -13,6 +13,8 @@ import pytest
 
 from tests.roles import shown, site
 
+pytestmark = pytest.mark.ansible
+
 
 @pytest.mark.parametrize(
     ("names", "lines", "own"),

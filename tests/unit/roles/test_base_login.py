@@ -11,7 +11,10 @@ import subprocess
 import sys
 from pathlib import Path
 
+import pytest
 import yaml
+
+pytestmark = pytest.mark.ansible
 
 ROOT = Path(__file__).parents[3]
 HOSTS = """

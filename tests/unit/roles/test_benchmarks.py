@@ -8,7 +8,11 @@ from __future__ import annotations
 import re
 from pathlib import Path
 
+import pytest
+
 from tests.roles import ROOT, shown, site
+
+pytestmark = pytest.mark.ansible
 
 PAGE = (ROOT / "docs/security-benchmarks.md").read_text(encoding="utf-8")
 KEPT = re.findall(r"^\| .+ \| kept \| (.*) \|$", PAGE, re.MULTILINE)

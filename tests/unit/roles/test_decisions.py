@@ -17,6 +17,8 @@ from typing import Any
 import pytest
 import yaml
 
+pytestmark = pytest.mark.ansible
+
 ROOT = Path(__file__).parents[3]
 NAMES = ("db1", "db2", "db3")
 MEMBERS = [{"name": name, "address": f"192.0.2.{number}"} for number, name in enumerate(NAMES)]

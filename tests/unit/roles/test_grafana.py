@@ -10,10 +10,13 @@ import json
 import subprocess
 from pathlib import Path
 
+import pytest
 import yaml
 
 from tests.roles import shown, site
 from tests.unit.roles.test_alerts import promtool
+
+pytestmark = pytest.mark.ansible
 
 __all__ = ["promtool"]
 SERVICES = ("alertmanager", "backup_store", "etcd", "postgresql", "prometheus", "rabbitmq", "redis", "grafana")

@@ -15,6 +15,8 @@ import yaml
 from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes import applyset, nodes
 from tests.kubernetes_content import EVERYTHING, HOSTS, IMAGES, ROLE, play, rendered
 
+pytestmark = pytest.mark.ansible
+
 Objects = dict[str, dict[str, Any]]
 
 

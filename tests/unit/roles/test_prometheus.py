@@ -14,6 +14,8 @@ import yaml
 
 from tests.roles import shown, site
 
+pytestmark = pytest.mark.ansible
+
 HOSTS = ["db1", "db2", "db3"]
 SERVICES = ("etcd", "prometheus", "alertmanager")
 

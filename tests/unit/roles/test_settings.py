@@ -16,6 +16,8 @@ import yaml
 from ansible_collections.holdfast.platform.plugins.module_utils._postgresql import patroni
 from tests.roles import shown, site
 
+pytestmark = pytest.mark.ansible
+
 POSTGRESQL = "{{ __postgresql_dynamic.postgresql.parameters }}"
 SERVICES = {
     "postgresql": (POSTGRESQL, ["etcd", "postgresql"]),

@@ -16,6 +16,8 @@ from pathlib import Path
 
 import pytest
 
+pytestmark = pytest.mark.ansible
+
 ROOT = Path(__file__).parents[4]
 ROLE = {
     "meta/service.yml": """
@@ -133,3 +135,28 @@ def test_a_run_that_would_not_find_a_program_does_not_begin(run: Run, monkeypatc
     assert re.search("^in the way +here +the mirror has no jaeger for Shop$", told, re.MULTILINE), told
     left = run(ROOT / "playbooks/assess.yml", 1, "--tags", "base", "--skip-tags", "shop").stdout
     assert "Shop" not in left
+
+
+@pytest.mark.parametrize(
+    ("variables", "data", "expected"),
+    [
+        pytest.param("", "*.none", {"names": ["shop-64"], "before": {"/etc/shop": "x"}}, id="a new service"),
+        pytest.param("", "*.db", {"names": [], "before": {}}, id="the host has data of such a server"),
+        pytest.param("__shop_requires: {{memory: 1}}", "*.none", {"names": [], "before": {}}, id="it has requirements"),
+    ],
+)
+def test_packages_are_installed_early_only_where_no_role_could_refuse(
+    run: Run, tmp_path: Path, monkeypatch: pytest.MonkeyPatch, *, variables: str, data: str, expected: dict
+) -> None:
+    packages = '__shop_packages: ["shop-{{{{ shop_memory }}}}"]\n__shop_before_packages: {{/etc/shop: x}}\n'
+    monkeypatch.setitem(ROLE, "vars/main.yml", packages + variables)
+    monkeypatch.setitem(ROLE, "meta/service.yml", ROLE["meta/service.yml"].replace("*.db", data))
+    tasks = [
+        {"holdfast.platform.assess": {"founding": True}, "register": "found"},
+        {"ansible.builtin.copy": {"content": "{{ found.packages | to_json }}", "dest": str(tmp_path / "packages")}},
+    ]
+    play = {"hosts": "shop", "gather_facts": False, "tags": ["shop"], "tasks": tasks}
+    (tmp_path / "play.json").write_text(json.dumps([play]), encoding="utf-8")
+    done = run(tmp_path / "play.json", 1)
+    assert done.returncode == 0, done.stdout + done.stderr
+    assert json.loads((tmp_path / "packages").read_text(encoding="utf-8")) == expected

@@ -23,6 +23,8 @@ from ansible_collections.holdfast.platform.plugins.plugin_utils._pki.site_ca imp
 from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.model import Policy, Secret
 from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.vault_files import Passwords, VaultFiles
 
+pytestmark = pytest.mark.ansible
+
 ROOT = Path(__file__).parents[4]
 ROLES: dict[str, Any] = {
     "app": {

@@ -13,6 +13,8 @@ from pathlib import Path
 import pytest
 import yaml
 
+pytestmark = pytest.mark.ansible
+
 CHECKOUT = Path(__file__).parents[4]
 
 

@@ -17,6 +17,8 @@ import yaml
 from tests.kv import DATA, store
 from tests.kv.fake import FakeKV
 
+pytestmark = pytest.mark.ansible
+
 CHECKOUT = Path(__file__).parents[4]
 SITE = {
     "plugin": "holdfast.platform.site",

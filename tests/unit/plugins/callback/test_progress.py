@@ -16,6 +16,8 @@ from typing import Any
 
 import pytest
 
+pytestmark = pytest.mark.ansible
+
 ROOT = Path(__file__).parents[4]
 
 PLAY = """

@@ -17,6 +17,8 @@ from typing import Any
 import pytest
 import yaml
 
+pytestmark = pytest.mark.ansible
+
 ROOT = Path(__file__).parents[4]
 PLAYBOOK = Path(sys.executable).parent / "ansible-playbook"
 Listed = Callable[..., subprocess.CompletedProcess[str]]

@@ -14,6 +14,8 @@ from pathlib import Path
 import pytest
 import yaml
 
+pytestmark = pytest.mark.ansible
+
 ROOT = Path(__file__).parents[4]
 LOOKUPS = "{{ [lookup('holdfast.platform.jump_hosts'), lookup('holdfast.platform.jump_hosts', here=true)] | to_json }}"
 

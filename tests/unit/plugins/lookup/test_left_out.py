@@ -17,6 +17,8 @@ import pytest
 from tests.handed_out import handed_out
 from tests.runs import good
 
+pytestmark = pytest.mark.ansible
+
 ROOT = Path(__file__).parents[4]
 FILES = {
     "site.yml": """

@@ -13,6 +13,8 @@ from pathlib import Path
 
 import pytest
 
+pytestmark = pytest.mark.ansible
+
 ROOT = Path(__file__).parents[4]
 LOCK = """
 go: 1.26.8

@@ -12,6 +12,7 @@ import sys
 from pathlib import Path
 from typing import Any
 
+import pytest
 import yaml
 from ansible.parsing.dataloader import DataLoader
 from ansible.parsing.vault import VaultSecret
@@ -112,6 +113,7 @@ CLIENT = {
 }
 
 
+@pytest.mark.ansible
 def test_a_member_of_both(tmp_path: Path) -> None:
     secrets(tmp_path)
     values = play(tmp_path, BOTH, "db2", TEMPLATES | SECRETS | WRONG)
@@ -161,6 +163,7 @@ def test_a_member_of_both(tmp_path: Path) -> None:
     assert "guard: the descriptor of redis needs `probe`" in values["no probe"]
 
 
+@pytest.mark.ansible
 def test_an_empty_group_is_no_client(tmp_path: Path) -> None:
     values = play(tmp_path, ETCD | {"postgresql": {"hosts": {}}}, "db1", TEMPLATES)
     assert values == {
@@ -175,6 +178,7 @@ def test_an_empty_group_is_no_client(tmp_path: Path) -> None:
     }
 
 
+@pytest.mark.ansible
 def test_a_host_without_these_services_and_a_site_without_secrets(tmp_path: Path) -> None:
     (tmp_path / "password").write_text("sesame\n", encoding="utf-8")
     values = play(tmp_path, BOTH, "app1", TEMPLATES)

@@ -17,6 +17,8 @@ import pytest
 
 from tests.handed_out import handed_out
 
+pytestmark = pytest.mark.ansible
+
 ROOT = Path(__file__).parents[4]
 Play = Callable[[str, dict[str, str]], dict[str, Any]]
 

@@ -158,7 +158,7 @@ class Handler(BaseHTTPRequestHandler):
             self.send_response(200 if right else 401)
             self.end_headers()
             return
-        self.send_response(self.server.later.pop() if self.path == "/later" else int(self.path[1:]))  # type: ignore[attr-defined]
+        self.send_response(self.server.later.pop() if self.path == "/later" else int(self.path[1:]))
         self.end_headers()
 
     def log_message(self, *_: object) -> None:

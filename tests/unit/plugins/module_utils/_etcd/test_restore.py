@@ -157,11 +157,11 @@ def test_todays_administrator_has_another_name() -> None:
 def test_the_way_in_is_the_copys_password_or_todays() -> None:
     wrong = Cluster({"auth/user/list": Refused("authentication failed", INVALID_ARGUMENT)})
     right = Cluster({})
-    assert rules.enter([wrong, right]) is right  # type: ignore[list-item,comparison-overlap]
+    assert rules.enter([wrong, right]) is right
     with pytest.raises(Failed, match=r"^the restored cluster takes neither"):
-        rules.enter([wrong])  # type: ignore[list-item]
+        rules.enter([wrong])
     with pytest.raises(Refused):
-        rules.enter([Cluster({"auth/user/list": Refused("no leader", UNAVAILABLE)})])  # type: ignore[list-item]
+        rules.enter([Cluster({"auth/user/list": Refused("no leader", UNAVAILABLE)})])
 
 
 def test_access_that_is_missing_is_named(tmp_path: Path) -> None:

@@ -169,7 +169,7 @@ class Api:
     """An API that holds requests; one of them changes before it is written."""
 
     def __init__(self, *requests: dict[str, Any], changed: str = "") -> None:
-        self.requests, self.changed, self.written = requests, changed, []  # type: ignore[var-annotated]
+        self.requests, self.changed, self.written = requests, changed, []
 
     def ask(self, method: str, path: str, body: Any) -> dict[str, Any] | None:
         if method == "GET":

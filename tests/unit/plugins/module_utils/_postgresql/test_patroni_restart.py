@@ -91,7 +91,7 @@ class Cluster:
 
     def carry_out(self) -> list[str]:
         clock = wait.Clock(lambda: self.now, lambda seconds: setattr(self, "now", self.now + seconds))
-        return patroni_restart.carry_out(self, lambda _: Lock(), 10, clock)  # type: ignore[return-value]
+        return patroni_restart.carry_out(self, lambda _: Lock(), 10, clock)
 
 
 class Lock:

@@ -139,7 +139,7 @@ def test_a_sentinel_that_watches_nobody_begins() -> None:
 def test_replies_of_all_kinds() -> None:
     ours, theirs = socket.socketpair()
     client = Client(Server("h", 1, "/ca"), "me", ["x"])
-    client._stream = ours  # type: ignore[assignment]
+    client._stream = ours
     theirs.sendall(b"+OK\r\n-ERR no\r\n:-3\r\n$-1\r\n$5\r\na\r\nb\x80\r\n*2\r\n$1\r\nx\r\n*0\r\n")
     assert client.pipeline([("X", 1)] * 6) == ["OK", Error("ERR no"), -3, None, "a\r\nb\udc80", ["x", []]]
     assert theirs.recv(18) == b"*2\r\n$1\r\nX\r\n$1\r\n1\r\n"

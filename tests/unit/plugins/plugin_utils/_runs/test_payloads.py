@@ -10,6 +10,8 @@ import subprocess
 import sys
 from pathlib import Path
 
+import pytest
+
 from ansible_collections.holdfast.platform.plugins.plugin_utils._runs import payloads
 
 RUN = """
@@ -34,6 +36,7 @@ def run(collection: Path, home: Path) -> bool:
     return "ANSIBALLZ: Creating module" in said.stdout
 
 
+@pytest.mark.ansible
 def test_the_next_run_uses_it_until_a_file_changes(tmp_path: Path) -> None:
     module = tmp_path / "plugins/modules/host_health.py"
     module.parent.mkdir(parents=True)

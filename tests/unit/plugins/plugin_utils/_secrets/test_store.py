@@ -233,6 +233,7 @@ PLAY = """
 """
 
 
+@pytest.mark.ansible
 def test_a_run_asks_the_server_once_for_each_owner(tmp_path: Path) -> None:
     """Eight workers and tasks, and a token whose login counts as well: none of that costs a question more."""
     server = FakeKV(tmp_path)

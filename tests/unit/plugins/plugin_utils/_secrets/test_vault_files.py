@@ -52,6 +52,7 @@ def test_what_was_written_is_read(tmp_path: Path) -> None:
     assert b"hunter2" not in path.read_bytes()
 
 
+@pytest.mark.ansible
 def test_ansible_vault_opens_the_file(tmp_path: Path) -> None:
     path = put(tmp_path, root=ONE)
     password = tmp_path / "password"

@@ -56,6 +56,7 @@ def test_a_group_that_nobody_has_gets_no_play() -> None:
     assert [play["name"] for play in plays] == ["Base", "Etcd", "Credentials", "Node exporter"]
 
 
+@pytest.mark.ansible
 def test_a_removal_passes_over_clusters_without_the_host(tmp_path: Path) -> None:
     """In an ordinary inventory as well, which has no group for what it does not use."""
     hosts = {group: {"hosts": {f"{group}1": None}} for group in ("etcd", "redis", "kubernetes")}

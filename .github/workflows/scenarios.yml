@@ -1,0 +1,48 @@
+---
+# A lab needs root on a Debian machine, so these jobs run on self-hosted runners with the label `debian`, and never for pull requests.
+name: Scenarios
+on:
+  push:
+    branches: [main]
+  workflow_dispatch:
+permissions:
+  contents: read
+concurrency:
+  group: scenarios-${{ github.ref }}
+jobs:
+  list:
+    runs-on: ubuntu-24.04
+    outputs:
+      scenarios: ${{ steps.list.outputs.scenarios }}
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - id: list
+        run: |
+          names=$(printf '%s\n' molecule/*/converge.yml | cut -d / -f 2 | jq --raw-input . | jq --slurp --compact-output .)
+          echo "scenarios=$names" >> "$GITHUB_OUTPUT"
+
+  scenario:
+    needs: list
+    name: ${{ matrix.scenario }}
+    runs-on: [self-hosted, debian]
+    timeout-minutes: 120     # with builds, on a machine whose mirror is empty
+    strategy:
+      fail-fast: false
+      matrix:
+        scenario: ${{ fromJSON(needs.list.outputs.scenarios) }}
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          fetch-depth: 0     # `takeover` deploys the last release
+          persist-credentials: false
+      - run: make test SCENARIO="$SCENARIO"
+        env:
+          SCENARIO: ${{ matrix.scenario }}
+      - uses: actions/upload-artifact@v4
+        if: always()
+        with:
+          name: reports-${{ matrix.scenario }}
+          path: .cache/reports/*/*.xml
+          include-hidden-files: true

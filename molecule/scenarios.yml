@@ -1,0 +1,21 @@
+---
+# minutes: the usual duration of `make test SCENARIO=name` on two idle cores, without builds; absent where it is not measured.
+# mirror:  artifacts that are built first, if this machine's mirror lacks them.
+# vendor:  a package that only its vendor publishes. Without it in the mirror the scenario is skipped.
+scenarios:
+  consul: {mirror: [consul]}
+  elasticsearch: {mirror: &logs [collector, jaeger]}
+  full: {mirror: &full [consul, collector]}
+  kong: {vendor: kong}
+  kong_database: {vendor: kong}
+  kubernetes: {mirror: &kubernetes [kubernetes, etcd, containerd, cni-plugins, coredns, flannel, kube-network-policies, metrics-server, pause]}
+  logs: {mirror: *logs}
+  loki: {mirror: [collector], vendor: loki}
+  shared_hosts: {mirror: *kubernetes}
+  site: {mirror: *full}
+  site_faults: {mirror: *full}
+
+# Further names for SCENARIO=.
+aliases:
+  edge: [nginx, kong, kong_database]
+  monitoring: [prometheus]

@@ -1,0 +1,80 @@
+# Copyright: (c) 2026, Holdfast contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""What each tier consists of, and what it does on a machine that cannot run a lab."""
+
+from __future__ import annotations
+
+import pytest
+import yaml
+
+from ansible_collections.holdfast.platform.plugins.plugin_utils._artifacts import lock
+from tests import scenarios
+from tests.tiers import __main__ as command
+from tests.tiers import plan, runner, steps
+from tests.tiers.report import Result
+
+
+def names(planned):
+    return [step.name for step in planned]
+
+
+def test_each_tier_contains_the_one_before():
+    assert names(plan.default())[: len(plan.fast())] == names(plan.fast())
+    assert names(plan.ci()) == [*names(plan.default()), "scenario full"]
+    assert set(names(plan.ci())) < set(names(plan.everything()))
+
+
+def test_the_fast_tier_needs_no_lab_and_the_default_one_builds_nothing():
+    assert not any(step.lab for step in plan.fast())
+    assert not any("mirror" in argv for step in plan.default() for argv in step.commands)
+
+
+def test_everything_has_every_scenario():
+    found = {f"scenario {path.parent.name}" for path in scenarios.MOLECULE.glob("*/converge.yml")}
+    assert found | {"integration"} <= set(names(plan.everything()))
+
+
+def test_the_list_of_scenarios_names_what_exists():
+    declared = yaml.safe_load((scenarios.MOLECULE / "scenarios.yml").read_text())
+    assert set(declared["scenarios"]) <= set(scenarios.load())
+    assert {name for one in scenarios.load().values() for name in one.mirror} <= set(lock.load().artifacts)
+    assert [one.name for one in scenarios.select(["edge", "nginx"])] == ["nginx", "kong", "kong_database"]
+
+
+def test_an_unknown_scenario_is_refused(capsys):
+    assert command.main(["molecule", "--scenario", "postgres"]) == 2
+    assert "error: SCENARIO=postgres is unknown; known: base, " in capsys.readouterr().err
+
+
+def test_host_scripts_are_found_by_suffix_or_shebang(tmp_path):
+    files = {"a.py": "", "bin/b": "#!/usr/bin/python3\n", "c": "#!/bin/sh\npython3 x\n", "d.conf": "python = 3\n"}
+    for name, text in files.items():
+        (path := tmp_path / "roles/shop/files" / name).parent.mkdir(parents=True, exist_ok=True)
+        path.write_text(text)
+    assert steps.host_scripts(tmp_path) == ["roles/shop/files/a.py", "roles/shop/files/bin/b"]
+
+
+@pytest.fixture
+def not_root(monkeypatch):
+    """Steps are not executed: they would be these very tests."""
+    monkeypatch.setattr("os.geteuid", lambda: 1000)
+    execute = runner._execute
+    monkeypatch.setattr(
+        runner, "_execute", lambda step, *rest: execute(step, *rest) if step.lab else Result(step.name, 1)
+    )
+
+
+@pytest.mark.usefixtures("not_root")
+def test_without_root_the_default_tier_runs_the_rest_and_says_what_it_could_not(capsys):
+    assert command.main(["default"]) == 0
+    lines = capsys.readouterr().out.splitlines()
+    assert lines[-3] == "  SKIPPED 1: a lab needs root"
+    assert lines[-1] == f"{len(plan.without_lab())} passed, 0 failed, 1 skipped"
+
+
+@pytest.mark.usefixtures("not_root")
+@pytest.mark.parametrize("argv", [["ci"], ["molecule", "--scenario", "base"]])
+def test_without_root_ci_and_scenarios_do_not_pass(argv, capsys):
+    assert command.main(argv) == 2
+    assert capsys.readouterr().err == "error: a lab needs root\n"

@@ -1,0 +1,95 @@
+# Copyright: (c) 2026, Holdfast contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Steps are real processes here, and the reports are those of a real pytest."""
+
+from __future__ import annotations
+
+import sys
+
+import pytest
+
+from tests.tiers import report, runner
+from tests.tiers.steps import PYTEST, REPORTS, Step
+
+SAMPLE = """
+import pytest
+
+@pytest.fixture
+def broken():
+    raise RuntimeError("no fixture")
+
+def test_passes(): pass
+def test_fails(): assert 1 == 2, "wrong sum"
+def test_errors(broken): pass
+
+@pytest.mark.parametrize("number", [1, 2])
+def test_skips(number): pytest.skip("no tape drive")
+"""
+
+
+def shell(name, script, **options):
+    return Step(name, [("sh", "-c", script)], **options)
+
+
+def test_the_table_has_each_test_with_its_reason(tmp_path):
+    (tmp_path / "test_sample.py").write_text(SAMPLE)
+    tests = Step("unit", [(sys.executable, *PYTEST, "-c", "/dev/null", f"--rootdir={tmp_path}", str(tmp_path))])
+    steps = [tests, shell("lint", "true"), Step("lab", [("false",)], missing="a lab needs root")]
+    lines = list(report.table(list(runner.run(steps, tmp_path / "reports")), 61))
+    assert [line.split()[:4] for line in lines if not line.startswith(" ")][:-1] == [
+        ["step", "passed", "failed", "skipped"],
+        ["unit", "1", "2", "2"],
+        ["lint", "1", "0", "0"],
+        ["lab", "0", "0", "1"],
+        ["total", "2", "2", "3"],
+    ]
+    assert [line for line in lines if line.startswith(" ")] == [
+        "  FAILED test_sample.test_fails: AssertionError: wrong sum",
+        '  FAILED test_sample.test_errors: failed on setup with "RuntimeError: no fixture"',
+        "  SKIPPED 2: no tape drive",
+        "  SKIPPED 1: a lab needs root",
+    ]
+    assert lines[-2].endswith("1:01")
+    assert lines[-1] == "2 passed, 2 failed, 3 skipped"
+
+
+@pytest.mark.parametrize("shared", [False, True])
+def test_a_failure_stops_its_own_step_only_and_the_cleanup_runs(tmp_path, shared):
+    first = Step("first", [("false",), ("touch", f"{REPORTS}/rest")], ("touch", f"{REPORTS}/cleaned"), shared=shared)
+    results = list(runner.run([first, shell("second", "true", shared=shared)], tmp_path))
+    assert [(result.passed, list(result.failed)) for result in results] == [
+        (0, ["exit status 1; see the output above"]),
+        (1, []),
+    ]
+    assert [path.name for path in (tmp_path / "first").iterdir()] == ["cleaned"]
+
+
+PASSED = "<testsuite><testcase name='a'/></testsuite>"
+FAILED = "<testsuite><testcase classname='m' name='a'><failure message='no'/></testcase></testsuite>"
+
+
+@pytest.mark.parametrize(
+    ("xml", "status", "failure"),
+    [
+        pytest.param(FAILED, 0, "m.a: no", id="a scenario goes on after a failed test"),
+        pytest.param(PASSED, 3, "exit status 3", id="a crash after the tests"),
+        pytest.param(PASSED[:20], 0, "a.xml is unreadable", id="a truncated report"),
+    ],
+)
+def test_neither_status_nor_report_alone_makes_a_step_pass(tmp_path, xml, status, failure):
+    (result,) = runner.run([shell("step", f'echo "{xml}" > "$HOLDFAST_REPORTS/a.xml"; exit {status}')], tmp_path)
+    assert len(result.failed) == 1
+    assert result.failed[0].startswith(failure)
+
+
+def test_reports_of_an_earlier_run_do_not_count(tmp_path):
+    (tmp_path / "step").mkdir()
+    (tmp_path / "step/old.xml").write_text(FAILED)
+    (result,) = runner.run([shell("step", "true")], tmp_path)
+    assert (result.passed, result.failed) == (1, [])
+
+
+def test_a_missing_command_is_a_failure(tmp_path):
+    (result,) = runner.run([Step("step", [("no-such-linter",)])], tmp_path)
+    assert result.failed == ["no-such-linter: No such file or directory"]
