@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Measure the CPU that a running lab uses, by systemd unit: ``python -m tests.bench.idle [SECONDS]``.
 
-Start it on a site that has been idle for a minute. The figures are percent of one core, summed over all hosts.
+Start it on a site that has been idle for a minute. The results are percent of one core, summed over all hosts.
 """
 
 from __future__ import annotations

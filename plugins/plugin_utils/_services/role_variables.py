@@ -12,7 +12,7 @@ from ansible_collections.holdfast.platform.plugins.plugin_utils._services.catalo
 
 
 def defines(service: Service, name: str) -> bool:
-    """Tell whether the role's `vars/main.yml` has `__<service>_<name>`."""
+    """Return whether the role's `vars/main.yml` has `__<service>_<name>`."""
     file = service.directory / "vars/main.yml"
     return file.is_file() and f"\n__{service.name}_{name}:" in "\n" + file.read_text(encoding="utf-8")
 
