@@ -14,6 +14,8 @@ override FILE := $(value FILE)
 override WHY := $(value WHY)
 override TEXT := $(value TEXT)
 export CMD
+# Or a test that runs make would pass on the options of pytest or Molecule.
+unexport ARGS
 
 SHELL := /bin/bash
 .DEFAULT_GOAL := help

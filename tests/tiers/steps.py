@@ -120,7 +120,7 @@ def integration(arguments: Sequence[str] = (), *, lab: str = "") -> Step:
 
 def scenario(one: scenarios.Scenario, lab: str, arguments: Sequence[str] = ()) -> Step:
     """A Molecule scenario on fresh hosts, after the builds that it needs."""
-    mirror = [("make", "mirror", f"NAMES={','.join(one.mirror)}")] if one.mirror else []
+    mirror = [("make", "mirror", f"NAMES={','.join(one.mirror)}", "ARGS=")] if one.mirror else []
     # Exit status 75: another run has this lab.
     lock = ("flock", "--close", "--nonblock", "--conflict-exit-code", "75", f".cache/molecule-{lab}.lock")
     return Step(
