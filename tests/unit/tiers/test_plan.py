@@ -42,6 +42,21 @@ def test_the_list_of_scenarios_names_what_exists():
     assert [one.name for one in scenarios.select(["edge", "nginx"])] == ["nginx", "kong", "kong_database"]
 
 
+@pytest.mark.parametrize(
+    "directory",
+    [*(scenarios.MOLECULE / name for name in scenarios.load()), steps.ROOT / "tests/new_service/molecule/NAME"],
+    ids=lambda directory: directory.name,
+)
+def test_every_step_of_a_scenario_has_its_playbook(directory):
+    """Molecule skips a step whose default playbook is missing, even one that names another playbook, and passes."""
+    files = (steps.ROOT / ".config/molecule/config.yml", directory / "molecule.yml")
+    shared, own = (yaml.safe_load(file.read_text()) for file in files)
+    sequence = (shared["scenario"] | own["scenario"])["test_sequence"]
+    playbooks = own.get("ansible", {}).get("playbooks", {})
+    for action in {step.split()[0] for step in sequence} & {"side_effect", "verify"}:
+        assert (directory / playbooks.get(action, f"{action}.yml")).is_file(), action
+
+
 def test_an_unknown_scenario_is_refused(capsys):
     assert command.main(["molecule", "--scenario", "postgres"]) == 2
     assert "error: SCENARIO=postgres is unknown; known: base, " in capsys.readouterr().err
