@@ -8,12 +8,15 @@ scenarios:
   full: {mirror: &full [consul, collector]}
   kong: {vendor: kong}
   kong_database: {vendor: kong}
-  kubernetes: {mirror: &kubernetes [kubernetes, etcd, containerd, cni-plugins, coredns, flannel, kube-network-policies, metrics-server, pause]}
+  kubernetes:
+    minutes: 23
+    mirror: &kubernetes [kubernetes, etcd, containerd, cni-plugins, coredns, flannel, kube-network-policies, metrics-server, pause]
   logs: {mirror: *logs}
   loki: {mirror: [collector], vendor: loki}
   shared_hosts: {mirror: *kubernetes}
   site: {mirror: *full}
   site_faults: {mirror: *full}
+  smoke: {minutes: 14}
 
 # Further names for SCENARIO=.
 aliases:
