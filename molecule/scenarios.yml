@@ -5,7 +5,7 @@
 scenarios:
   consul: {mirror: [consul]}
   elasticsearch: {mirror: &logs [collector, jaeger]}
-  full: {mirror: &full [consul, collector]}
+  full: {minutes: 12, mirror: &full [consul, collector]}
   kong: {vendor: kong}
   kong_database: {vendor: kong}
   kubernetes:
