@@ -35,8 +35,7 @@ from ansible_collections.holdfast.platform.plugins.plugin_utils._services.catalo
 )
 from ansible_collections.holdfast.platform.plugins.plugin_utils._site.duration import format_duration
 from ansible_collections.holdfast.platform.plugins.plugin_utils._site.facts import refuse_as_settings
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site.inputs import UnfitError
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems import InvalidError, Problem
+from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems import InvalidError, Problem, UnfitError
 
 #: The backends, by the value of the variable `secrets_backend`.
 BACKENDS = ("files", "kv")

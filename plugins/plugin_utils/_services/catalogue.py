@@ -187,6 +187,7 @@ class Service:
     directory. directory: where the role lies. title: what its plays are called.
     hosts: {verb: pattern of hosts}, where they are not the service's own; empty for what another service calls.
     last: verbs for which it comes after the others. follows: services after whose upgrade it is brought up to date.
+    types: {variable of the role: declaration}, as `_site/quantities.py` reads them.
     programs: what its hosts install from the mirror.
     data: patterns of files that are there when a host has data of such a server, whoever set it up.
     """
@@ -215,6 +216,7 @@ class Service:
     logs: Logs
     reads: tuple[str, ...]
     inputs: Mapping[str, Mapping[str, str]]
+    types: Mapping[str, Mapping[str, Any]]
     packages: tuple[str, ...]
     programs: tuple[str, ...]
     data: tuple[str, ...]
@@ -531,6 +533,7 @@ def _service(name: str, descriptor: _Descriptor) -> Service:
         logs=Logs(**{kind: tuple(places) for kind, places in document.get("logs", {}).items()}),
         reads=tuple(document.get("reads", ())),
         inputs=document.get("inputs", {}),
+        types=document.get("types", {}),
         packages=tuple(document.get("packages", ())),
         programs=tuple(document.get("programs", ())),
         data=tuple(document.get("data", ())),

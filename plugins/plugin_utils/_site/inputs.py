@@ -28,9 +28,11 @@ from ansible.template import trust_as_template
 from ansible.utils.vars import load_extra_vars
 
 from ansible_collections.holdfast.platform.plugins.plugin_utils._services.catalogue import ROLES, load
+from ansible_collections.holdfast.platform.plugins.plugin_utils._site import quantities
 from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems import (
     InvalidError,
     Problem,
+    UnfitError,
     misread,
     nearest,
     read,
@@ -38,10 +40,6 @@ from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems i
 )
 
 Option = Mapping[str, Any]
-
-
-class UnfitError(ValueError):
-    """A value can't be brought into form. The arguments are its key, itself, the reason and what would be right."""
 
 
 def _written(value: Any, kind: type) -> Any:
@@ -75,11 +73,24 @@ def shaped(value: Any, option: Option, key: str) -> Any:
     """
     if _later(value):
         return value
+    if "declared" in option:
+        return _checked(value, option, key)
     made = _SHAPES[option["type"]](value, option, key) if option["type"] in _SHAPES else value
     choices = option.get("choices") if option["type"] != "list" else None
     if choices and made not in choices:
         raise UnfitError(key, value, "not one of the possible values", nearest(made, map(str, choices), "possible"))
     return made
+
+
+def _checked(value: Any, option: Option, key: str) -> Any:
+    """Check a value against `types` of its descriptor. The role converts it, with the filter `typed`."""
+    value = known = _written(value, dict)
+    if isinstance(value, dict):
+        # Only the key of a template can be checked now.
+        fallback = option["declared"].get("values", {}).get("min", 0)
+        known = {name: fallback if _later(one) else one for name, one in value.items()}
+    quantities.converted(known, option["declared"], key, option.get("default"))
+    return value
 
 
 def _later(value: Any) -> bool:
@@ -197,13 +208,13 @@ _SHAPES: Mapping[str, Callable[[Any, Option, str], Any]] = {
 
 @cache
 def _options(role: str) -> Mapping[str, Option]:
-    """Return the options of a role's main entry point, by name, with the entries that its descriptor describes."""
+    """Return the options of a role's main entry point, by name, with the entries and types of its descriptor."""
     specifications = read(_roles()[role])["argument_specs"]
     service = load(check=False).services.get(role)
-    entries = service.inputs if service else {}
+    described = {"entries": service.inputs, "declared": service.types} if service else {}
     return {
-        name: option | ({"entries": entries[name]} if name in entries else {})
-        for name, option in specifications.get("main", {}).get("options", {}).items()
+        name: {"type": "str", **(option or {}), **{key: of[name] for key, of in described.items() if name in of}}
+        for name, option in ((specifications.get("main") or {}).get("options") or {}).items()
     }
 
 
@@ -235,7 +246,11 @@ def _untold(option: Option) -> bool:
     Free settings may hold a password. They are not marked `no_log`: Ansible takes each value in such a mapping for a
     secret, and hides every 5 that a run prints.
     """
-    free = "dict" in (option.get("type"), option.get("elements")) and not option.keys() & {"entries", "options"}
+    free = "dict" in (option.get("type"), option.get("elements")) and not option.keys() & {
+        "entries",
+        "options",
+        "declared",
+    }
     return free or bool(option.get("no_log"))
 
 

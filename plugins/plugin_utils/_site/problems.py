@@ -13,13 +13,15 @@ import codecs
 import difflib
 import json
 import re
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from functools import cache
 from pathlib import Path
 from typing import Any
 
 import yaml
+
+from ansible_collections.holdfast.platform.plugins.plugin_utils._site import limits
 
 SCHEMAS = Path(__file__).parent / "schemas"
 
@@ -40,11 +42,22 @@ class Problem:
 
 
 class InvalidError(ValueError):
-    """A file can't be used. `problems` holds all findings, the message has one line for each."""
+    """A file can't be used. `problems` holds all findings, the message has a line for each of the first ones."""
 
     def __init__(self, problems: Iterable[Problem]) -> None:
         self.problems = tuple(problems)
-        super().__init__("\n".join(str(problem) for problem in self.problems))
+        super().__init__("\n".join(abridged([str(problem) for problem in self.problems])))
+
+
+class UnfitError(ValueError):
+    """A value is not of its type. The arguments are its key, the value, the reason and the fix."""
+
+
+def abridged(lines: Sequence[str]) -> list[str]:
+    """Return the first lines of a message, each of limited length, and a count of the others."""
+    half = limits.PROBLEM_LENGTH // 2
+    first = [f"{line[:half]} ... {line[-half:]}" if len(line) > 2 * half else line for line in lines[: limits.PROBLEMS]]
+    return first + ([f"and {len(lines) - len(first)} more"] if len(lines) > len(first) else [])
 
 
 def shown(value: Any) -> str:
@@ -69,40 +82,61 @@ class TwiceError(yaml.constructor.ConstructorError):
 class Loader(getattr(yaml, "CSafeLoader", yaml.SafeLoader)):  # type: ignore[misc]
     """The safe loader, in C where it was built, that refuses a key given twice: YAML itself takes the last one."""
 
-    def construct_mapping(self, node: yaml.MappingNode, deep: bool = False) -> dict[Any, Any]:
-        seen: set[str] = set()
-        for key in [key for key, _ in node.value if isinstance(key, yaml.ScalarNode)]:
-            if key.value in seen:
-                raise TwiceError(None, None, f"the key {key.value!r} stands here twice", key.start_mark)
-            seen.add(key.value)
-        result: dict[Any, Any] = super().construct_mapping(node, deep=deep)
-        return result
+    def __init__(self, stream: Any) -> None:
+        super().__init__(stream)
+        self._checked: set[yaml.MappingNode] = set()
+
+    def flatten_mapping(self, node: yaml.MappingNode) -> None:
+        # Only the first time: merging adds the keys of `<<` to the node, and those may be overridden.
+        if node not in self._checked:
+            self._checked.add(node)
+            seen: set[str] = set()
+            for key in [key for key, _ in node.value if isinstance(key, yaml.ScalarNode)]:
+                if key.value in seen:
+                    raise TwiceError(None, None, f"the key {key.value!r} stands here twice", key.start_mark)
+                seen.add(key.value)
+        super().flatten_mapping(node)
+
+
+def text_of(path: Path, file: str) -> str:
+    """Return the text of a file, with Unix line endings. `file` is what messages call it.
+
+    :raises InvalidError: it can't be read or decoded, or is too large.
+    """
+    try:
+        with path.open("rb") as stream:
+            data = stream.read(limits.FILE_BYTES + 1)
+    except OSError as error:
+        problem = Problem(file, "", None, f"can't be read: {error.strerror}", "give a readable file")
+        raise InvalidError([problem]) from error
+    if len(data) > limits.FILE_BYTES:
+        raise InvalidError([Problem(file, "", None, f"larger than {limits.FILE_BYTES >> 20} MiB", "split it")])
+    return decoded(data, file).replace("\r\n", "\n")
 
 
 def read(path: Path, name: str | None = None) -> dict[str, Any]:
     """Read a YAML file that must hold a mapping. `name` is what messages call it.
 
-    :raises InvalidError: it can't be read, is no YAML, has a key twice, or is no mapping.
+    :raises InvalidError: it can't be read, is no YAML, has a key twice, exceeds a limit, or is no mapping.
     """
     file = name or str(path)
-    text = ""
+    text = text_of(path, file)
     try:
-        text = decoded(path.read_bytes(), file)
+        limits.check_yaml(text)
         document = yaml.load(text, Loader=Loader)  # noqa: S506 -- a safe loader
-    except OSError as error:
-        raise InvalidError(
-            [Problem(file, "", None, f"can't be read: {error.strerror}", "give a readable file")]
-        ) from error
     except yaml.YAMLError as error:
-        raise InvalidError([_no_yaml(error, text, file)]) from error
+        raise InvalidError([no_yaml(error, text, file)]) from error
     if not isinstance(document, dict):
         raise InvalidError([Problem(file, "", document, "must be a mapping", "write keys and values")])
     return document
 
 
-def _no_yaml(error: yaml.YAMLError, text: str, file: str) -> Problem:
+def no_yaml(error: yaml.YAMLError, text: str, file: str) -> Problem:
+    """Describe an error of the YAML parser."""
     mark = getattr(error, "problem_mark", None)
     where = f"line {mark.line + 1}" if mark else ""
+    if isinstance(error, limits.LimitError):
+        return Problem(file, where, None, str(error.problem), "simplify the file")
     reason = odd_space(text, mark) or getattr(error, "problem", None) or str(error)
     return Problem(file, where, None, f"no valid YAML: {reason}", "correct the line")
 
@@ -116,7 +150,7 @@ def unreadable(data: bytes, file: str) -> tuple[Problem, ...]:
     except InvalidError as error:
         return error.problems
     except yaml.YAMLError as error:
-        return (_no_yaml(error, text, file),)
+        return (no_yaml(error, text, file),)
     return ()
 
 

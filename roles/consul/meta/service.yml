@@ -41,4 +41,6 @@ connects: {etcd: client}
 backup: {method: restic, every: 1h}
 programs: [consul]
 data: [/var/lib/consul/raft/raft.db]
+types:
+  consul_backup_keep: {type: map, keys: [last, yearly], values: {type: count, allow: [unlimited, -1]}}
 verbs: [main, verify, backup, restore, rotate, upgrade, remove]

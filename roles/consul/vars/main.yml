@@ -180,7 +180,7 @@ __consul_backup_declared:
   passphrase: "{{ consul_backup_passphrase }}"
   ssh_key: "{{ consul_backup_ssh_key }}"
   calendar: "{{ consul_backup_calendar }}"
-  keep: "{{ consul_backup_keep }}"
+  keep: "{{ consul_backup_keep | holdfast.platform.typed('consul_backup_keep') }}"
 
 # Whether files change in this phase: certificates and trusted roots, those of the site's CA or all that are old, or keys for the backup stores.
 __consul_follows: >-

@@ -19,4 +19,6 @@ probe: {port: client, path: /health}
 packages: [etcd-.*]
 backup: {method: restic, every: 1h}
 data: [/var/lib/etcd/*/member, /var/lib/etcd/member]
+types:
+  etcd_backup_keep: {type: map, keys: [last, yearly], values: {type: count, allow: [unlimited, -1]}}
 verbs: [main, verify, backup, restore, rotate, upgrade, remove]

@@ -101,7 +101,7 @@ __etcd_backup_declared:
   passphrase: "{{ etcd_backup_passphrase }}"
   ssh_key: "{{ etcd_backup_ssh_key }}"
   calendar: "{{ etcd_backup_calendar }}"
-  keep: "{{ etcd_backup_keep }}"
+  keep: "{{ etcd_backup_keep | holdfast.platform.typed('etcd_backup_keep') }}"
 
 # Whether files change in this phase: certificates and trusted roots, those of the site's CA or all that are old, keys for the backup stores, or the
 # key of tokens.

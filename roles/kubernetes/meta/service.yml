@@ -31,5 +31,7 @@ backup: {method: restic, every: 1h}
 logs: {audit: [/var/log/kubernetes/audit/*.log]}
 programs: [etcd]
 data: [/etc/kubernetes/kubelet.conf, /etc/kubernetes/pki/ca.key, /var/lib/etcd/member]
+types:
+  kubernetes_backup_keep: {type: map, keys: [last, yearly], values: {type: count, allow: [unlimited, -1]}}
 verbs: [main, verify, backup, restore, rotate, upgrade, remove, drill]
 hosts: {upgrade: "kubernetes:kubernetes_worker", remove: "kubernetes:kubernetes_worker"}

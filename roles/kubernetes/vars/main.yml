@@ -42,7 +42,7 @@ __kubernetes_backup:
   passphrase: "{{ kubernetes_backup_passphrase }}"
   ssh_key: "{{ kubernetes_backup_ssh_key }}"
   calendar: "{{ kubernetes_backup_calendar }}"
-  keep: "{{ kubernetes_backup_keep }}"
+  keep: "{{ kubernetes_backup_keep | holdfast.platform.typed('kubernetes_backup_keep') }}"
 
 # Files that the API server reads once: their sum stands in its environment, so a change of one is a change of the pod.
 __kubernetes_read_once: "{{ (lookup('ansible.builtin.template', __kubernetes_templates ~ 'audit.yaml.j2')

@@ -38,5 +38,7 @@ packages: [rabbitmq-server]
 backup: {method: restic, every: 1h}
 data: [/var/lib/rabbitmq/mnesia/rabbit@*/*]
 logs: {units: [rabbitmq-server.service]}
+types:
+  rabbitmq_backup_keep: {type: map, keys: [last, yearly], values: {type: count, allow: [unlimited, -1]}}
 verbs: [main, verify, backup, restore, rotate, upgrade, remove]
 title: RabbitMQ

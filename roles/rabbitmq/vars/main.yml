@@ -118,7 +118,7 @@ __rabbitmq_backup_declared:
   passphrase: "{{ rabbitmq_backup_passphrase }}"
   ssh_key: "{{ rabbitmq_backup_ssh_key }}"
   calendar: "{{ rabbitmq_backup_calendar }}"
-  keep: "{{ rabbitmq_backup_keep }}"
+  keep: "{{ rabbitmq_backup_keep | holdfast.platform.typed('rabbitmq_backup_keep') }}"
 
 # Whether files change in this phase: certificates and trusted roots, those of the site's CA or all that are old, keys for the backup stores, or
 # the cookie.

@@ -33,4 +33,6 @@ packages: [redis, redis-.*]
 backup: {method: restic, every: 1h}
 data: [/var/lib/redis/dump.rdb, /var/lib/redis/appendonly*/*]
 logs: {units: [redis-server.service, redis-sentinel.service, prometheus-redis-exporter.service]}
+types:
+  redis_backup_keep: {type: map, keys: [last, yearly], values: {type: count, allow: [unlimited, -1]}}
 verbs: [main, verify, backup, restore, rotate, upgrade, remove]

@@ -256,7 +256,7 @@ __redis_backup_declared:
   passphrase: "{{ redis_backup_passphrase }}"
   ssh_key: "{{ redis_backup_ssh_key }}"
   calendar: "{{ redis_backup_calendar }}"
-  keep: "{{ redis_backup_keep }}"
+  keep: "{{ redis_backup_keep | holdfast.platform.typed('redis_backup_keep') }}"
 
 # Whether files change in this phase: certificates and trusted roots, those of the site's CA or all that are old, or keys for the backup stores.
 __redis_follows: >-

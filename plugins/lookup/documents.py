@@ -1,0 +1,72 @@
+# Copyright: (c) 2026, Holdfast contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Read files of other programs that the inventory names."""
+
+from __future__ import annotations
+
+DOCUMENTATION = r"""
+name: documents
+short_description: The content of YAML, JSON or text files, without templating
+version_added: 0.1.0
+author: [Holdfast founders (@holdfast)]
+description:
+  - Reads files such as Prometheus rules, dashboards, exports and manifests. Their C({{ }}) is left alone.
+  - Relative paths start at the directory of the inventory. A path or pattern that matches no file is an error.
+  - Accepts UTF-8 with or without a byte-order mark, UTF-16 with one, and any line endings.
+options:
+  _terms:
+    description: Paths or glob patterns, or lists of them.
+    type: list
+    elements: raw
+  format:
+    description: V(data) parses YAML, or JSON if the name ends in C(.json). V(text) returns the file as a string.
+    type: str
+    choices: [data, text]
+    default: data
+  variable:
+    description: The variable that names the files, for error messages.
+    type: str
+    default: documents
+"""
+
+EXAMPLES = r"""
+- name: Show the objects of all manifests
+  ansible.builtin.debug:
+    msg: "{{ query('holdfast.platform.documents', 'files/*.yaml') | map(attribute='content') }}"
+"""
+
+RETURN = r"""
+_raw:
+  description: One item for each document that is not empty, or for each text file, with C(file) and C(content).
+  type: list
+  elements: dict
+"""
+
+from pathlib import Path
+from typing import Any
+
+from ansible.errors import AnsibleError
+from ansible.plugins.lookup import LookupBase
+
+from ansible_collections.holdfast.platform.plugins.plugin_utils._site import documents
+from ansible_collections.holdfast.platform.plugins.plugin_utils._site.inputs import listed
+from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems import InvalidError, text_of
+
+
+class LookupModule(LookupBase):
+    """`query('holdfast.platform.documents', paths, variable=name)`."""
+
+    def run(self, terms: list[Any], variables: dict[str, Any] | None = None, **kwargs: Any) -> list[dict[str, Any]]:
+        """Return the documents."""
+        self.set_options(var_options=variables, direct=kwargs)
+        known = variables or {}
+        directory = Path(self._templar.template(known.get("site_directory") or known.get("inventory_dir") or "."))
+        patterns = [str(pattern) for term in terms for pattern in listed(term)]
+        try:
+            files = documents.find(patterns, directory, self.get_option("variable"))
+            if self.get_option("format") == "text":
+                return [{"file": str(file), "content": text_of(file, str(file))} for file in files]
+            return [{"file": str(file), "content": content} for file in files for content in documents.parse(file)]
+        except InvalidError as error:
+            raise AnsibleError(str(error)) from None

@@ -1,0 +1,49 @@
+# Copyright: (c) 2026, Holdfast contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Limits on the files that people write or bring, checked before a file is loaded. docs/site.md states them."""
+
+from __future__ import annotations
+
+import yaml
+
+FILE_BYTES = 8 * 1024**2
+DEPTH = 100
+#: Scalars, lists and mappings of one file, with every alias expanded.
+VALUES = 500_000
+#: Problems that one message lists, and the characters of each.
+PROBLEMS = 50
+PROBLEM_LENGTH = 2000
+
+
+class LimitError(yaml.MarkedYAMLError):
+    """A YAML document exceeds a limit."""
+
+
+def check_yaml(text: str) -> None:
+    """Measure a YAML text from its parser's events, which takes linear time whatever its aliases expand to.
+
+    :raises yaml.YAMLError: it is no YAML, or exceeds a limit (LimitError).
+    """
+    total = 0
+    anchors: dict[str, int] = {}
+    opened: list[tuple[str | None, int]] = []
+    for event in yaml.parse(text, Loader=getattr(yaml, "CSafeLoader", yaml.SafeLoader)):
+        if isinstance(event, yaml.ScalarEvent):
+            total += 1
+        elif isinstance(event, yaml.AliasEvent):
+            if any(anchor == event.anchor for anchor, _ in opened):
+                raise LimitError(problem="an alias refers to the value that contains it", problem_mark=event.start_mark)
+            total += anchors.get(str(event.anchor), 1)
+        elif isinstance(event, yaml.CollectionStartEvent):
+            opened.append((event.anchor, total))
+            total += 1
+        elif isinstance(event, yaml.CollectionEndEvent):
+            anchor, before = opened.pop()
+            if anchor:
+                anchors[anchor] = total - before
+        if len(opened) > DEPTH:
+            raise LimitError(problem=f"nested deeper than {DEPTH} levels", problem_mark=event.start_mark)
+        if total > VALUES:
+            problem = f"more than {VALUES} values, with aliases expanded"
+            raise LimitError(problem=problem, problem_mark=event.start_mark)
