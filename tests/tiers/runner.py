@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import fcntl
 import os
 import re
 import shutil
@@ -45,6 +46,18 @@ def _buffered(step: Step, reports: Path) -> report.Result:
 def _execute(step: Step, reports: Path, output: IO[bytes] | None) -> report.Result:
     if step.missing:
         return report.Result(step.name, skipped=[step.missing])
+    if step.lock is None:
+        return _commands(step, reports, output)
+    # Before the report directory is cleared: it holds the state of the run that has the lock.
+    with step.lock.open("w") as lock:
+        try:
+            fcntl.flock(lock, fcntl.LOCK_EX | fcntl.LOCK_NB)
+        except BlockingIOError:
+            return report.Result(step.name, failed=[f"another run holds {step.lock.name}"])
+        return _commands(step, reports, output)
+
+
+def _commands(step: Step, reports: Path, output: IO[bytes] | None) -> report.Result:
     directory = reports / re.sub(r"[^\w.]+", "-", step.name)
     shutil.rmtree(directory, ignore_errors=True)
     directory.mkdir(parents=True)

@@ -29,6 +29,7 @@ class Step:
 
     commands: run in order, until one fails. cleanup: runs afterwards in any case. lab: it needs root and a container
     engine. shared: it keeps one core busy at most, and may run beside its like. missing: why it cannot run here.
+    lock: a file that only one run at a time can hold.
     """
 
     name: str
@@ -38,6 +39,7 @@ class Step:
     lab: bool = False
     shared: bool = False
     missing: str = ""
+    lock: Path | None = None
 
 
 def host_scripts(root: Path = ROOT) -> list[str]:
@@ -121,11 +123,9 @@ def integration(arguments: Sequence[str] = (), *, lab: str = "") -> Step:
 def scenario(one: scenarios.Scenario, lab: str, arguments: Sequence[str] = ()) -> Step:
     """A Molecule scenario on fresh hosts, after the builds that it needs."""
     mirror = [("make", "mirror", f"NAMES={','.join(one.mirror)}", "ARGS=")] if one.mirror else []
-    # Exit status 75: another run has this lab.
-    lock = ("flock", "--close", "--nonblock", "--conflict-exit-code", "75", f".cache/molecule-{lab}.lock")
     return Step(
         f"scenario {one.name}",
-        [*mirror, (*lock, "molecule", "test", "--scenario-name", one.name, *arguments)],
+        [*mirror, ("molecule", "test", "--scenario-name", one.name, *arguments)],
         environment={
             "HOLDFAST_LAB": lab,
             "MOLECULE_GLOB": "molecule/*/molecule.yml",
@@ -134,4 +134,5 @@ def scenario(one: scenarios.Scenario, lab: str, arguments: Sequence[str] = ()) -
         },
         lab=True,
         missing=one.missing(),
+        lock=ROOT / f".cache/molecule-{lab}.lock",
     )

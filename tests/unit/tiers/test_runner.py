@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import fcntl
 import sys
 
 import pytest
@@ -93,3 +94,15 @@ def test_reports_of_an_earlier_run_do_not_count(tmp_path):
 def test_a_missing_command_is_a_failure(tmp_path):
     (result,) = runner.run([Step("step", [("no-such-linter",)])], tmp_path)
     assert result.failed == ["no-such-linter: No such file or directory"]
+
+
+def test_a_second_run_leaves_the_reports_of_the_first_alone(tmp_path):
+    step = shell("lab", "true", lock=tmp_path / "lab.lock")
+    state = tmp_path / "reports/lab/state"
+    state.parent.mkdir(parents=True)
+    state.touch()
+    with step.lock.open("w") as lock:
+        fcntl.flock(lock, fcntl.LOCK_EX)
+        [result] = runner.run([step], tmp_path / "reports")
+    assert (result.failed, state.exists()) == (["another run holds lab.lock"], True)
+    assert [result.passed for result in runner.run([step], tmp_path / "reports")] == [1]
