@@ -9,10 +9,7 @@ SPARE ?= spare-b1
 WAY ?= both
 
 # As typed, dollars, spaces and all.
-override CMD := $(value CMD)
-override FILE := $(value FILE)
-override WHY := $(value WHY)
-override TEXT := $(value TEXT)
+$(foreach name,CMD FILE WHY TEXT SERVICE HOST ZONE LEVEL SINCE REQUEST FOR NAME GROUP TO SECRET LOST GIVE_UP ADOPT,$(eval override $(name) := $$(value $(name))))
 export CMD
 # Or a test that runs make would pass on the options of pytest or Molecule.
 unexport ARGS
@@ -24,12 +21,21 @@ export HOLDFAST_LAB := $(LAB)
 export PATH := $(CURDIR)/.venv/bin:$(PATH)
 export ANSIBLE_CONFIG := $(CURDIR)/ansible.cfg
 
+define newline
+
+
+endef
+tab := $(shell printf '\t')
+# $(call quoted,TEXT) is one word of the shell. $(call set,NAME,TEXT) sets a variable of the playbook to a string that is no template.
+quoted = '$(subst ','\'',$(1))'
+json = "$(subst $(tab),\t,$(subst $(newline),\n,$(subst ",\",$(subst \,\\,$(1)))))"
+set = --extra-vars $(call quoted,{$(call json,$(1)): {"__ansible_unsafe": $(call json,$(2))}})
+
 lab := .venv/bin/python -m tests.lab
 home := $(or $(HOLDFAST_LAB_HOME),.lab)/$(LAB)
 mirror = ANSIBLE_LOCALHOST_WARNING=false .venv/bin/ansible-playbook -i /dev/null playbooks/mirror.yml -e '{"mirror_source": "$(FROM)", "mirror_names": "$(NAMES)"}'
 # What may be lost for good, by name: docs/operations/give-up.md; and whose data a site takes over: docs/operations/adopt.md
-play = .venv/bin/ansible-playbook -i $(if $(filter /%,$(SITE)),,inventories/)$(SITE)$(if $(GIVE_UP), --extra-vars 'site_give_up=$(GIVE_UP)')$(if \
-	$(ADOPT), --extra-vars 'site_adopt=$(ADOPT)')
+play = .venv/bin/ansible-playbook -i $(if $(filter /%,$(SITE)),,inventories/)$(SITE) $(if $(GIVE_UP),$(call set,site_give_up,$(GIVE_UP))) $(if $(ADOPT),$(call set,site_adopt,$(ADOPT)))
 
 .PHONY: help
 help: ## list what can be made
@@ -49,7 +55,7 @@ lab-status: venv ## its hosts, zones and cuts
 	@$(lab) status
 
 ssh: venv ## log in to HOST=data-a1, or run CMD='...' there
-	@$(lab) ssh '$(HOST)' $(if $(CMD),"$$CMD")
+	@$(lab) ssh $(call quoted,$(HOST)) $(if $(CMD),"$$CMD")
 
 lab-down: venv ## remove the lab
 	@$(lab) down
@@ -61,7 +67,7 @@ assess: venv ## what would a first run replace, close or found on these hosts, a
 	@$(play) playbooks/assess.yml $(ARGS)
 
 run: venv ## bring SERVICE=redis of HOST=data-a1 up to date, and nothing else
-	@$(play) playbooks/site.yml --tags '$(SERVICE)' --limit '$(HOST)' $(ARGS)
+	@$(play) playbooks/site.yml --tags $(call quoted,$(SERVICE)) --limit $(call quoted,$(HOST)) $(ARGS)
 
 check: venv ## check mode of the site with the difference: what a run would change
 	@$(play) playbooks/site.yml --check --diff $(ARGS)
@@ -69,11 +75,11 @@ check: venv ## check mode of the site with the difference: what a run would chan
 verify: venv ## does every service work? read-only
 	@$(play) playbooks/verify.yml $(ARGS)
 
-found = {"logs_service": "$(SERVICE)", "logs_host": "$(HOST)", "logs_zone": "$(ZONE)", "logs_level": "$(LEVEL)", "logs_since": "$(SINCE)", \
-	"logs_last": "$(LAST)", "logs_request": "$(REQUEST)", "logs_text": "$(subst ','\'',$(subst ",\",$(TEXT)))"}
+found = $(call set,logs_service,$(SERVICE)) $(call set,logs_host,$(HOST)) $(call set,logs_zone,$(ZONE)) $(call set,logs_level,$(LEVEL)) \
+	$(call set,logs_since,$(SINCE)) $(call set,logs_last,$(LAST)) $(call set,logs_request,$(REQUEST)) $(call set,logs_text,$(TEXT))
 .PHONY: logs
 logs: venv ## lines of all hosts, SINCE=1h, LEVEL=error, SERVICE=postgresql, HOST=data-a1, REQUEST=its id, TEXT='no space'; read-only
-	@$(play) playbooks/logs.yml --extra-vars '$(found)' $(ARGS)
+	@$(play) playbooks/logs.yml $(found) $(ARGS)
 
 .PHONY: dashboards
 dashboards: venv ## the figures of the last hours, HOURS=24, as charts on one page, dashboards.html; read-only
@@ -81,30 +87,30 @@ dashboards: venv ## the figures of the last hours, HOURS=24, as charts on one pa
 
 .PHONY: backup
 backup: venv ## a copy of SERVICE=postgresql now, in every store; without SERVICE of all
-	@$(play) playbooks/backup.yml $(if $(SERVICE),--tags '$(SERVICE)') $(ARGS)
+	@$(play) playbooks/backup.yml $(if $(SERVICE),--tags $(call quoted,$(SERVICE))) $(ARGS)
 
 .PHONY: upgrade remove
 upgrade: venv ## newest packages of SERVICE=postgresql, one member at a time, under guard
-	@test -n '$(SERVICE)' || { echo "error: SERVICE=? name the service, such as postgresql" >&2; exit 1; }
-	@$(play) playbooks/upgrade.yml --tags '$(SERVICE)' $(ARGS)
+	@test -n $(call quoted,$(SERVICE)) || { echo "error: SERVICE=? name the service, such as postgresql" >&2; exit 1; }
+	@$(play) playbooks/upgrade.yml --tags $(call quoted,$(SERVICE)) $(ARGS)
 
 remove: venv ## take HOST=data-b1 out of its clusters, dead or alive; its data are kept
-	@test -n '$(HOST)' || { echo "error: HOST=? name the host that leaves" >&2; exit 1; }
-	@$(play) playbooks/remove.yml --tags '$(or $(SERVICE),never)' --extra-vars 'remove_host=$(HOST)' $(ARGS)
+	@test -n $(call quoted,$(HOST)) || { echo "error: HOST=? name the host that leaves" >&2; exit 1; }
+	@$(play) playbooks/remove.yml --tags $(call quoted,$(or $(SERVICE),never)) $(call set,remove_host,$(HOST)) $(ARGS)
 
 .PHONY: drain undrain
 drain undrain: venv ## empty the nodes of ZONE=b, or HOST=application-b1, before work on them, and silence them FOR=2h; undrain lets them have pods again
-	@$(play) playbooks/drain.yml --extra-vars 'drain_zone=$(ZONE) drain_host=$(HOST) drain_for=$(FOR) drain_state=$(if $(filter undrain,$@),released,drained)' $(ARGS)
+	@$(play) playbooks/drain.yml $(call set,drain_zone,$(ZONE)) $(call set,drain_host,$(HOST)) $(call set,drain_for,$(FOR)) -e drain_state=$(if $(filter undrain,$@),released,drained) $(ARGS)
 
-silence = {"silence_host": "$(HOST)", "silence_zone": "$(ZONE)", "silence_service": "$(SERVICE)", "silence_for": "$(FOR)", \
-	"silence_why": "$(subst ','\'',$(subst ",\",$(WHY)))", "silence_state": "$(if $(filter unsilence,$@),absent)"}
+silence = $(call set,silence_host,$(HOST)) $(call set,silence_zone,$(ZONE)) $(call set,silence_service,$(SERVICE)) \
+	$(call set,silence_for,$(FOR)) $(call set,silence_why,$(WHY)) $(call set,silence_state,$(if $(filter unsilence,$@),absent))
 .PHONY: silence unsilence
 silence unsilence: venv ## tell nobody of HOST=data-a1, ZONE=b or SERVICE=redis, FOR=2h, WHY='new disks'; unsilence ends it
-	@$(play) playbooks/silence.yml --extra-vars '$(silence)' $(ARGS)
+	@$(play) playbooks/silence.yml $(silence) $(ARGS)
 
 .PHONY: kubeconfig
 kubeconfig: venv ## a way into the cluster for NAME=anna, in GROUP=developers, FOR=12h, as a file of this directory
-	@$(play) playbooks/kubeconfig.yml --extra-vars '{"kubeconfig_user": "$(NAME)", "kubeconfig_groups": "$(GROUP)", "kubeconfig_for": "$(FOR)"}' $(ARGS)
+	@$(play) playbooks/kubeconfig.yml $(call set,kubeconfig_user,$(NAME)) $(call set,kubeconfig_groups,$(GROUP)) $(call set,kubeconfig_for,$(FOR)) $(ARGS)
 
 evidence: venv ## the last operations, LAST=20, and whether their record can be trusted; read-only
 	@$(play) playbooks/evidence.yml -e evidence_last=$(or $(LAST),20) $(ARGS)
@@ -127,41 +133,41 @@ secrets rotate-status: venv ## names, age, next rotation, and what is under way;
 	@$(play) playbooks/secrets.yml $(ARGS)
 
 secrets-import: venv ## take values that are in use already from FILE=old.yml; what is there is replaced only when told so
-	@$(play) playbooks/secrets_import.yml --extra-vars '{"secrets_import_file": "$(subst ','\'',$(if $(filter /%,$(FILE)),,$(CURDIR)/)$(FILE))"}' $(ARGS)
+	@$(play) playbooks/secrets_import.yml $(call set,secrets_import_file,$(if $(filter /%,$(FILE)),,$(CURDIR)/)$(FILE)) $(ARGS)
 
 secrets-move: venv ## copy all secrets TO=kv or TO=files, and read them back; runs use what secrets_backend says
-	@$(play) playbooks/secrets_move.yml --extra-vars 'secrets_move_to=$(TO)' $(ARGS)
+	@$(play) playbooks/secrets_move.yml $(call set,secrets_move_to,$(TO)) $(ARGS)
 
 rotate: venv ## a new value for SECRET=postgresql/app_rw, DUE=1 for all that are due, or all that LOST=data-b1 knows, without an outage; goes on where it stopped
-	@$(play) playbooks/rotate.yml --extra-vars '{"rotate_secret": "$(SECRET)", "rotate_lost": "$(LOST)", "rotate_due": $(if $(DUE),true,false)}' $(ARGS)
+	@$(play) playbooks/rotate.yml $(call set,rotate_secret,$(SECRET)) $(call set,rotate_lost,$(LOST)) --extra-vars '{"rotate_due": $(if $(DUE),true,false)}' $(ARGS)
 
 rotate-abort: venv ## back to the old value of SECRET=postgresql/app_rw
-	@$(play) playbooks/rotate.yml --extra-vars '{"rotate_secret": "$(SECRET)", "rotate_abort": true}' $(ARGS)
+	@$(play) playbooks/rotate.yml $(call set,rotate_secret,$(SECRET)) --extra-vars '{"rotate_abort": true}' $(ARGS)
 
 ## When things went wrong
 
 .PHONY: restore
 restore: venv ## put back the state of a time, SERVICE=postgresql TO='2026-11-21 14:03:00+00:00'; without TO the newest
-	@$(play) playbooks/restore.yml --tags '$(SERVICE)' $(if $(TO),--extra-vars '{"$(SERVICE)_restore_time": "$(TO)"}') $(ARGS)
+	@$(play) playbooks/restore.yml --tags $(call quoted,$(SERVICE)) $(if $(TO),$(call set,$(SERVICE)_restore_time,$(TO))) $(ARGS)
 
 # In a lab the spare is a new machine first; elsewhere the hosts of the pool `spare` are as they are.
 .PHONY: drill
 drill: venv ## restore the newest backup of SERVICE=postgresql (onto the spare) or kubernetes, prove it, and remove it
 	@begin=$$(date +%s); if [ -f '$(home)/lab.json' ] && [ '$(SITE)' = lab ]; then \
 		$(lab) renew '$(SPARE)' && $(play) playbooks/site.yml --tags base --limit '$(SPARE)' || exit 1; fi; \
-	$(play) playbooks/drill.yml --tags '$(SERVICE)' -e $(SERVICE)_drill_begun=$$begin $(ARGS)
+	$(play) playbooks/drill.yml --tags $(call quoted,$(SERVICE)) -e $(call quoted,$(SERVICE))_drill_begun=$$begin $(ARGS)
 
 ## Zones that fail (ZONE=b)
 
 .PHONY: zone-cut zone-kill zone-heal
 zone-cut: venv ## cut a zone off from the others; WAY=in or out for one direction
-	@$(lab) zone-cut '$(ZONE)' --way '$(WAY)'
+	@$(lab) zone-cut $(call quoted,$(ZONE)) --way '$(WAY)'
 
 zone-kill: venv ## kill all its hosts at once; they stay down
-	@$(lab) zone-kill '$(ZONE)'
+	@$(lab) zone-kill $(call quoted,$(ZONE))
 
 zone-heal: venv ## connect it again, start its hosts
-	@$(lab) zone-heal '$(ZONE)'
+	@$(lab) zone-heal $(call quoted,$(ZONE))
 
 ## Tests
 
@@ -208,7 +214,7 @@ molecule: venv ## Molecule scenarios, each on fresh hosts; SCENARIO=x for one, L
 	@$(tiers) molecule --scenario '$(SCENARIO)' $(scenario_lab) -- $(ARGS)
 
 chaos: lab ## faults under load, judged by a ledger, on the site of LAB; SERVICE=postgresql, FAULT=zone-kill for one, SEED=7
-	@.venv/bin/python -m tests.chaos --service '$(SERVICE)' $(if $(FAULT),--fault '$(FAULT)') $(if $(SEED),--seed '$(SEED)')
+	@.venv/bin/python -m tests.chaos --service $(call quoted,$(SERVICE)) $(if $(FAULT),--fault '$(FAULT)') $(if $(SEED),--seed '$(SEED)')
 
 alerts-test: site ## SITE=monitoring: the fault of each critical alert, made on its hosts, until a pager hears of it; FOR=30s for shorter rules
 	@.venv/bin/python -m tests.alerts $(if $(FOR),--for '$(FOR)') $(ARGS)
@@ -220,7 +226,7 @@ bench: site ## what a site costs when nothing changes, and the same work done wi
 
 .PHONY: new-service specs venv clean
 new-service: venv ## a role and its scenario that work as they are, NAME=shop, to make a service of
-	@.venv/bin/python -m tests.new_service '$(NAME)'
+	@.venv/bin/python -m tests.new_service $(call quoted,$(NAME))
 
 specs: venv ## meta/argument_specs.yml of ROLE=shop, or of all, from the variables and comments of defaults/main.yml
 	@.venv/bin/python -m tests.specs $(ROLE) && .venv/bin/python -m tests.brought

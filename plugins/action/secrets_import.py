@@ -30,7 +30,7 @@ from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.store i
     open_store,
     passwords,
 )
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site import problems
+from ansible_collections.holdfast.platform.plugins.plugin_utils._site import limits, problems
 
 ARGUMENTS = {
     "file": {"type": "path", "required": True},
@@ -86,10 +86,8 @@ class ActionModule(ActionBase):
                 raise SecretsError(f"{file}: none of the vault passwords opens it; nothing was changed") from None
 
         try:
-            data = file.read_bytes()
+            data = problems.bytes_of(file, str(file), limits.SECRETS_FILE_BYTES)
             text = decrypt(data) if is_encrypted(data) else problems.decoded(data, str(file))
-        except OSError as error:
-            raise SecretsError(f"{file}: can't be read: {error.strerror}") from None
         except problems.InvalidError as error:
             raise SecretsError(str(error)) from None
         return importing.parse(text, str(file), policies, decrypt)

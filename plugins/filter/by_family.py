@@ -12,6 +12,7 @@ version_added: 0.1.0
 author: [Holdfast founders (@holdfast)]
 description:
   - Sorts addresses and networks into C(ip) and C(ip6), the words that nftables has for the families.
+  - Netmasks and ranges become networks in CIDR notation. An entry that another one contains is dropped.
 options:
   _input:
     description: Addresses and networks.
@@ -33,21 +34,24 @@ _value:
 """
 
 from collections.abc import Callable, Iterable
-from ipaddress import ip_network
 from typing import Any
 
 from ansible.errors import AnsibleFilterError
 
+from ansible_collections.holdfast.platform.plugins.plugin_utils._site import networks
+from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems import UnfitError
+
 
 def by_family(sources: Iterable[str]) -> dict[str, list[str]]:
     """Sort sources into {ip: [...], ip6: [...]}. Raises AnsibleFilterError for what is neither address nor network."""
+    try:
+        found = [one for source in sources for one in networks.parse(source, "", strict=False)]
+    except UnfitError as error:
+        raise AnsibleFilterError(f"by_family: {error.args[1]!r} is neither an address nor a network") from None
+    kept = set(networks.merged(found))
     families: dict[str, list[str]] = {}
-    for source in sources:
-        try:
-            family = "ip6" if ip_network(str(source), strict=False).version == 6 else "ip"
-        except ValueError as error:
-            raise AnsibleFilterError(f"by_family: {source!r} is neither an address nor a network") from error
-        families.setdefault(family, []).append(str(source))
+    for source in dict.fromkeys(one for one in found if one in kept):
+        families.setdefault("ip6" if ":" in source else "ip", []).append(source)
     return families
 
 

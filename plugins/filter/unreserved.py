@@ -24,7 +24,8 @@ options:
     type: str
     required: true
   own:
-    description: What the role sets itself, by name. Upper and lower case are the same.
+    description: What the role sets itself, by name. Upper and lower case are the same, and so are
+      nested and dotted names.
     type: dict
     required: true
 """
@@ -41,7 +42,7 @@ _value:
   type: dict
 """
 
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Iterator, Mapping
 from typing import Any
 
 from ansible.errors import AnsibleFilterError
@@ -57,9 +58,22 @@ def unreserved(settings: Mapping[str, Any], variable: str, own: Mapping[str, Any
         for name, value in settings.items()
         if str(name).lower() in reserved and not same(value, reserved[str(name).lower()])
     ]
+    wrong += [
+        f"{variable}.{path}"
+        for name, value in settings.items()
+        for path in _nested(name, value)
+        if path.lower() in reserved
+    ]
     if wrong:
         raise AnsibleFilterError(f"{', '.join(wrong)}: the role sets this itself, and needs it so; take it out")
     return settings
+
+
+def _nested(name: Any, value: Any) -> Iterator[str]:
+    """Yield the dotted names below a setting: `path: {data: x}` is another spelling of `path.data`."""
+    for key, one in value.items() if isinstance(value, Mapping) else ():
+        yield f"{name}.{key}"
+        yield from _nested(f"{name}.{key}", one)
 
 
 class FilterModule:

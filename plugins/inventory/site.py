@@ -22,7 +22,7 @@ description:
     port, an even quorum, or one with its majority in a single zone.
   - A lab's hosts are generated. Their addresses move to the network of the running lab that E(HOLDFAST_LAB) names,
     whose state is below E(HOLDFAST_LAB_HOME).
-requirements: [jsonschema]
+requirements: [jsonschema, netaddr]
 options:
   plugin:
     description: The name of this plugin.
@@ -113,7 +113,7 @@ from ansible.template import Templar
 try:
     from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets import store
     from ansible_collections.holdfast.platform.plugins.plugin_utils._services import catalogue as services_catalogue
-    from ansible_collections.holdfast.platform.plugins.plugin_utils._site import inputs, model
+    from ansible_collections.holdfast.platform.plugins.plugin_utils._site import inputs, model, variable_files
     from ansible_collections.holdfast.platform.plugins.plugin_utils._site import lab as site_lab
     from ansible_collections.holdfast.platform.plugins.plugin_utils._site.inventory import (
         PLAN,
@@ -133,7 +133,7 @@ NAMES = ("site.yml", "site.yaml")
 
 def _meant(path: Path) -> bool:
     """Tell whether a file of another name is a site file."""
-    if path.suffix not in (".yml", ".yaml"):
+    if path.suffix.lower() not in (".yml", ".yaml"):
         return False
     return re.search(rb"^plugin:\s*[\"']?holdfast\.platform\.site\b", path.read_bytes(), re.MULTILINE) is not None
 
@@ -184,8 +184,10 @@ class InventoryModule(BaseInventoryPlugin):
             if not document.keys() & {"zones", "pools"} and "holdfast" not in str(document.get("plugin")):
                 raise NoSiteError(f"{path}: is no site file")
             site = model.build(document, catalogue, path, self._inner(directory))
-            for slip in inputs.arrange_beside(directory, loader, model.OWN):
-                self.display.warning(slip)
+            groups = {*inventory.groups, *catalogue.services, *site.children, *site.variables}
+            hosts = {*inventory.hosts, *(host.name for host in site.hosts)}
+            for warning in variable_files.check(directory, loader, model.OWN, groups, hosts):
+                self.display.warning(warning)
             lab = site_lab.find(os.environ) if site.lab else None
             if lab and lab.state:
                 site = model.rebase(site, str(lab.state.get("network")))

@@ -39,6 +39,7 @@ from typing import Any
 from ansible import constants, context
 from ansible.errors import AnsibleError
 from ansible.plugins.lookup import LookupBase
+from ansible.utils.display import Display
 
 from ansible_collections.holdfast.platform.plugins.plugin_utils._runs import warm
 from ansible_collections.holdfast.platform.plugins.plugin_utils._services import catalogue, plays
@@ -57,8 +58,11 @@ class LookupModule(LookupBase):
         # Where a controller has left out a whole pool, the site may have a service whose group is empty.
         partial = PLAN in known and any(name.startswith("pool_") and not known[name] for name in known)
         groups = [name for name, hosts in known.items() if hosts or partial]
+        tags = context.CLIARGS.get("tags", ())
+        if verb in plays.NAMED and set(tags) <= {"all"} and not context.CLIARGS.get("syntax"):
+            Display().warning(f"no service is named, so {verb} does nothing; add --tags with the service")
         try:
-            text = plays.text(verb, catalogue.load(), context.CLIARGS.get("tags", ()), groups)
+            text = plays.text(verb, catalogue.load(), tags, groups)
         except InvalidError as error:
             raise AnsibleError(str(error)) from error
         path = Path(constants.DEFAULT_LOCAL_TMP, f"{verb}.yml")

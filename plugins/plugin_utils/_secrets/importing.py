@@ -13,6 +13,7 @@ import binascii
 import contextlib
 import json
 import re
+from collections import Counter
 from collections.abc import Callable, Iterable, Iterator, Mapping, MutableMapping
 from datetime import datetime
 from typing import Any
@@ -28,7 +29,7 @@ from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.model i
     ssh_public_key,
     stamp,
 )
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site import problems
+from ansible_collections.holdfast.platform.plugins.plugin_utils._site import limits, problems
 
 # A line NAME=value, as shells and container engines read it: quoted, perhaps over several lines, or as it stands.
 # https://docs.docker.com/compose/how-tos/environment-variables/variable-interpolation/#env-file-syntax
@@ -62,7 +63,7 @@ def parse(text: str, where: str, known: Iterable[str], decrypt: Callable[[str], 
     found = _environment(text, where, known) if _LINE.match(text, begin) else _mapping(text, where, decrypt)
     wrong = [f"{path}: has to be a text that is not empty (quote numbers)" for path in found if not found[path]]
     if wrong:
-        raise SecretsError(f"{where}: {'; '.join(wrong)}")
+        raise SecretsError(f"{where}: {'; '.join(problems.abridged(wrong))}")
     return found
 
 
@@ -81,7 +82,8 @@ def _environment(text: str, where: str, known: Iterable[str]) -> dict[str, str]:
         else:
             found[paths[0]] = value
     if unknown:
-        raise SecretsError(f"{where}: no secret of this site: {', '.join(unknown)}; a line is OWNER_NAME=value")
+        names_shown = ", ".join(problems.abridged(unknown))
+        raise SecretsError(f"{where}: no secret of this site: {names_shown}; a line is OWNER_NAME=value")
     return found
 
 
@@ -124,7 +126,8 @@ def _mapping(text: str, where: str, decrypt: Callable[[str], str]) -> dict[str, 
     wrong = []
     for owner, values in content.items():
         if not isinstance(values, dict):
-            wrong.append(f"{owner}: has to be a mapping of names to values")
+            odd = " (it has a non-breaking space; type it again)" * ("\xa0" in f"{values}")
+            wrong.append(f"{owner}: has to be a mapping of names to values{odd}")
             continue
         for name, value in values.items():
             try:
@@ -132,7 +135,7 @@ def _mapping(text: str, where: str, decrypt: Callable[[str], str]) -> dict[str, 
             except (AttributeError, UnicodeEncodeError):
                 wrong.append(f"{owner}/{name}: has to be a text that is not empty (quote numbers)")
     if wrong:
-        raise SecretsError(f"{where}: {'; '.join(wrong)}")
+        raise SecretsError(f"{where}: {'; '.join(problems.abridged(wrong))}")
     return found
 
 
@@ -140,12 +143,13 @@ def _content(text: str, where: str, decrypt: Callable[[str], str]) -> Any:
     """What a file of JSON or YAML holds."""
 
     def once(pairs: list[tuple[str, Any]]) -> dict[str, Any]:
-        names = [name for name, _ in pairs]
-        if twice := next((name for name in names if names.count(name) > 1), None):
+        names = Counter(name for name, _ in pairs)
+        if twice := next((name for name, count in names.items() if count > 1), None):
             raise SecretsError(f"{where}: the key {twice!r} stands here twice")
         return dict(pairs)
 
-    with contextlib.suppress(json.JSONDecodeError):  # of which YAML does not take tabs and halved characters
+    # JSON first: YAML does not take its tabs and surrogate pairs.
+    with contextlib.suppress(json.JSONDecodeError, RecursionError):
         return json.loads(text, object_pairs_hook=once)
 
     class Loader(problems.Loader):
@@ -154,11 +158,12 @@ def _content(text: str, where: str, decrypt: Callable[[str], str]) -> Any:
     Loader.add_constructor("!vault", lambda loader, node: decrypt(str(loader.construct_scalar(node))))
     Loader.add_constructor("!unsafe", lambda loader, node: str(loader.construct_scalar(node)))
     try:
+        limits.check_yaml(text)
         return yaml.load(text, Loader=Loader)  # noqa: S506 - a safe loader
     except yaml.YAMLError as error:
         mark = getattr(error, "problem_mark", None)
         line = f" (line {min(mark.line + 1, text.count(chr(10)))})" if mark else ""
-        if isinstance(error, problems.TwiceError):
+        if isinstance(error, (problems.TwiceError, limits.LimitError)):
             raise SecretsError(f"{where}: {error.problem}{line}") from None
         # The parser's own message quotes the text around the fault.
         odd = problems.odd_space(text, mark)
@@ -180,7 +185,7 @@ def check(values: Mapping[str, str], policies: Mapping[str, Policy | None], wher
     ]
     if wrong:
         known = f". Known are {', '.join(sorted(policies))}" if any(path not in policies for path in values) else ""
-        raise SecretsError(f"{where}: {'; '.join(sorted(wrong))}{known}")
+        raise SecretsError(f"{where}: {'; '.join(problems.abridged(sorted(wrong)))}{known}")
 
 
 def _shape(value: str, policy: Policy | None) -> str:

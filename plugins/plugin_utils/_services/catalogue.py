@@ -188,6 +188,7 @@ class Service:
     hosts: {verb: pattern of hosts}, where they are not the service's own; empty for what another service calls.
     last: verbs for which it comes after the others. follows: services after whose upgrade it is brought up to date.
     types: {variable of the role: declaration}, as `_site/quantities.py` reads them.
+    verbatim: variables whose values the service should get as they are written.
     programs: what its hosts install from the mirror.
     data: patterns of files that are there when a host has data of such a server, whoever set it up.
     """
@@ -217,6 +218,7 @@ class Service:
     reads: tuple[str, ...]
     inputs: Mapping[str, Mapping[str, str]]
     types: Mapping[str, Mapping[str, Any]]
+    verbatim: tuple[str, ...]
     packages: tuple[str, ...]
     programs: tuple[str, ...]
     data: tuple[str, ...]
@@ -534,6 +536,7 @@ def _service(name: str, descriptor: _Descriptor) -> Service:
         reads=tuple(document.get("reads", ())),
         inputs=document.get("inputs", {}),
         types=document.get("types", {}),
+        verbatim=tuple(document.get("verbatim", ())),
         packages=tuple(document.get("packages", ())),
         programs=tuple(document.get("programs", ())),
         data=tuple(document.get("data", ())),

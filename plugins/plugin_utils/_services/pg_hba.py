@@ -11,6 +11,8 @@ from collections.abc import Iterator, Mapping, Sequence
 from typing import Any
 
 from ansible_collections.holdfast.platform.plugins.plugin_utils._runs.columns import aligned
+from ansible_collections.holdfast.platform.plugins.plugin_utils._site import networks
+from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems import UnfitError
 
 _KEYS = ("type", "database", "user", "sources", "method", "options")
 #: Method by type: nothing but a refusal goes over an unencrypted connection, and nobody is trusted.
@@ -47,15 +49,16 @@ def _rows(where: str, rule: Any) -> Iterator[tuple[str, str, str, str, str]]:
     options = "".join(f" {name}={_quote(where, str(value))}" for name, value in (rule.get("options") or {}).items())
     database, user = (_words(where, rule.get(key, "all")) for key in ("database", "user"))
     for source in sources or [""]:
-        yield kind, database, user, _network(where, source), f"{method}{options}"
+        for network in _networks(where, source):
+            yield kind, database, user, network, f"{method}{options}"
 
 
-def _network(where: str, source: Any) -> str:
-    """Return an address or network with its length; empty stays empty."""
+def _networks(where: str, source: Any) -> list[str]:
+    """Return an address, a network or a range as networks with their length; empty stays empty."""
     try:
-        return str(ipaddress.ip_network(source)) if source else ""
-    except ValueError as error:
-        raise ValueError(f"{where}: source {source!r} is no address or network: {error}") from error
+        return [str(ipaddress.ip_network(one)) for one in networks.parse(source, where)] if source else [""]
+    except UnfitError as error:
+        raise ValueError(f"{where}: source {source!r} is no address or network: {'; '.join(error.args[2:])}") from None
 
 
 def _words(where: str, value: Any) -> str:

@@ -15,6 +15,8 @@ from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems i
 
 #: What tags mean to Ansible itself, and verbs for which they may be those of any task.
 SPECIAL, ANY = frozenset({"all", "always", "never", "tagged", "untagged"}), frozenset({"main", "verify", "rotate"})
+#: Verbs that run only for the services that `--tags` names.
+NAMED = frozenset({"drill", "remove", "restore", "upgrade"})
 PARTS = Path(__file__).resolve().parents[3] / "playbooks/parts"
 
 
@@ -32,6 +34,7 @@ def text(verb: str, catalogue: Catalogue, tags: Collection[str] = (), groups: Co
     groups: those of the inventory, where they are known; Ansible warns of a play for another one.
 
     :raises CatalogueError: a tag names no service that has the verb. Ansible would do nothing, and be content.
+        Or `never` would select every restore.
     """
     services = catalogue.plays(verb)
     able = [service.name for service in services]
@@ -39,6 +42,12 @@ def text(verb: str, catalogue: Catalogue, tags: Collection[str] = (), groups: Co
     if wrong:
         reason = f"no service that has the verb {verb}"
         raise CatalogueError([Problem("the command line", "--tags", tag, reason, nearest(tag, able)) for tag in wrong])
+    if verb == "restore" and tags:
+        named = [tag for tag in tags if tag not in SPECIAL]
+        if "never" in tags and not named:
+            reason, fix = "would restore every service", f"name the service: {', '.join(sorted(able))}"
+            raise CatalogueError([Problem("the command line", "--tags", "never", reason, fix)])
+        tags = named
     loader = FileSystemLoader(PARTS)
     jinja = Environment(loader=loader, undefined=StrictUndefined, trim_blocks=True)  # noqa: S701 - YAML, no HTML
     play = jinja.select_template([f"{verb}.yml.j2", "recorded.yml.j2"])

@@ -10,7 +10,6 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
-from ipaddress import IPv4Network, IPv6Network, ip_network
 from typing import Protocol
 
 from ansible_collections.holdfast.platform.plugins.plugin_utils._services.catalogue import (
@@ -18,6 +17,7 @@ from ansible_collections.holdfast.platform.plugins.plugin_utils._services.catalo
     CatalogueError,
     Service,
 )
+from ansible_collections.holdfast.platform.plugins.plugin_utils._site import networks
 from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems import Problem
 
 Overrides = Mapping[str, Mapping[str, int]]
@@ -62,7 +62,8 @@ def sources(catalogue: Catalogue, peers: Peers, service: str, port: str) -> tupl
     :raises CatalogueError: unknown service or port.
     """
     catalogue.port(service, port)
-    return _merged(_addresses(catalogue, peers, _named(catalogue, catalogue.service(service), port)))
+    named = _named(catalogue, catalogue.service(service), port)
+    return tuple(networks.merged(_addresses(catalogue, peers, named)))
 
 
 def inbound(catalogue: Catalogue, peers: Peers, services: Iterable[Service], overrides: Overrides) -> list[Inbound]:
@@ -83,7 +84,7 @@ def inbound(catalogue: Catalogue, peers: Peers, services: Iterable[Service], ove
         for name, port in sorted(service.ports.items()):
             named = _named(catalogue, service, name)
             if named not in merged:
-                merged[named] = _merged(_addresses(catalogue, peers, named))
+                merged[named] = tuple(networks.merged(_addresses(catalogue, peers, named)))
             if merged[named]:
                 number = catalogue.port(service.name, name, overrides)
                 found.append(Inbound(service.name, name, number, port.protocol, merged[named]))
@@ -125,15 +126,3 @@ def _addresses(catalogue: Catalogue, peers: Peers, named: Iterable[str]) -> Iter
                 yield from peers.everyone()
         else:
             yield from peers.members(source)
-
-
-def _merged(texts: Iterable[str]) -> tuple[str, ...]:
-    """Sort by number and drop what lies inside another, which an nftables set refuses as a conflicting interval."""
-    kept: list[tuple[IPv4Network | IPv6Network, str]] = []
-    networks = {ip_network(text): text for text in texts}
-    for network in sorted(
-        networks, key=lambda network: (network.version, int(network.network_address), network.prefixlen)
-    ):
-        if not kept or kept[-1][0].version != network.version or network.network_address not in kept[-1][0]:
-            kept.append((network, networks[network]))
-    return tuple(text for _, text in kept)

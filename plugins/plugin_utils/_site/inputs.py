@@ -12,23 +12,19 @@ as it is: roles read truths with `| bool` and lists with `| holdfast.platform.li
 from __future__ import annotations
 
 import contextlib
-import difflib
 import re
-from collections.abc import Callable, Container, Iterator, Mapping, MutableMapping
+from collections.abc import Callable, Container, Iterator, Mapping, MutableMapping, Sequence
 from datetime import date
 from functools import cache
 from pathlib import Path
 from typing import Any
 
 import yaml
-from ansible.errors import AnsibleError
 from ansible.module_utils.parsing.convert_bool import boolean
-from ansible.parsing.vault import is_encrypted
 from ansible.template import trust_as_template
-from ansible.utils.vars import load_extra_vars
 
 from ansible_collections.holdfast.platform.plugins.plugin_utils._services.catalogue import ROLES, load
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site import quantities
+from ansible_collections.holdfast.platform.plugins.plugin_utils._site import networks, quantities, templates
 from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems import (
     InvalidError,
     Problem,
@@ -36,10 +32,16 @@ from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems i
     misread,
     nearest,
     read,
-    unreadable,
 )
 
 Option = Mapping[str, Any]
+
+#: Variables that several roles or the playbooks read, and that are in no role's specification.
+_SITE: Mapping[str, Option] = {
+    **{f"site_{name}": {"type": "networks"} for name in ("admin", "clients", "pod_network", "service_network")},
+    **{f"site_{name}": {"type": "raw"} for name in ("adopt", "cni", "give_up", "network_policies", "ports", "secrets")},
+    **{f"secrets_{name}": {"type": "raw"} for name in ("backend", "dir", "kv", "vault_password_file")},
+}
 
 
 def _written(value: Any, kind: type) -> Any:
@@ -73,7 +75,10 @@ def shaped(value: Any, option: Option, key: str) -> Any:
     """
     if _later(value):
         return value
-    if "declared" in option:
+    if option.get("declared", {}).get("type") == "list":
+        if value is None:
+            raise UnfitError(key, None, "has no items", "write [] for an empty list, or remove it for the default")
+    elif "declared" in option:
         return _checked(value, option, key)
     made = _SHAPES[option["type"]](value, option, key) if option["type"] in _SHAPES else value
     choices = option.get("choices") if option["type"] != "list" else None
@@ -192,9 +197,19 @@ def _amount(value: Any, option: Option, key: str) -> str:  # noqa: ARG001
     return str(trust_as_template(f"{found[1]}{found[2] or ''}"))
 
 
+def _networks(value: Any, option: Option, key: str) -> Any:  # noqa: ARG001
+    """Netmasks and ranges in CIDR notation. A string stays a string, with commas between networks."""
+    given = listed(value)
+    found = [one for item in given for one in ([item] if _later(item) else networks.parse(item, key))]
+    if found == given:
+        return value
+    return trust_as_template(",".join(found)) if isinstance(value, str) else found
+
+
 _SHAPES: Mapping[str, Callable[[Any, Option, str], Any]] = {
     "bool": _truth,
     "bytes": _amount,
+    "networks": _networks,
     "lines": lambda value, *_: lines(value),
     "words": lambda value, _, key: words(value, key),
     "int": _number,
@@ -211,7 +226,10 @@ def _options(role: str) -> Mapping[str, Option]:
     """Return the options of a role's main entry point, by name, with the entries and types of its descriptor."""
     specifications = read(_roles()[role])["argument_specs"]
     service = load(check=False).services.get(role)
-    described = {"entries": service.inputs, "declared": service.types} if service else {}
+    described: dict[str, Mapping[str, Any]] = {}
+    if service:
+        verbatim = dict.fromkeys(service.verbatim, True)
+        described = {"entries": service.inputs, "declared": service.types, "verbatim": verbatim}
     return {
         name: {"type": "str", **(option or {}), **{key: of[name] for key, of in described.items() if name in of}}
         for name, option in ((specifications.get("main") or {}).get("options") or {}).items()
@@ -220,16 +238,17 @@ def _options(role: str) -> Mapping[str, Option]:
 
 def option_of(variable: str) -> Option | None:
     """Return the specification of a role's variable; None for what is none."""
+    if variable in _SITE:
+        return _SITE[variable]
     parts = variable.split("_")
     roles = ["_".join(parts[:number]) for number in range(len(parts) - 1, 0, -1)]
     return next((_options(role)[variable] for role in roles if role in _roles() and variable in _options(role)), None)
 
 
-def meant(variable: str) -> str | None:
-    """Return the variable of a role that another name is a slip of the keyboard for, or None."""
-    name = variable.lower()
-    known = [option for role in _roles() if name.startswith(f"{role}_") for option in _options(role)]
-    return next(iter(difflib.get_close_matches(name, known, n=1, cutoff=0.9)), None)
+@cache
+def variable_names() -> Sequence[str]:
+    """Return the names of all variables of roles and of the site, sorted."""
+    return sorted({*_SITE, *(name for role in _roles() for name in _options(role))})
 
 
 @cache
@@ -267,6 +286,8 @@ def arrange(
         option = option_of(name) if isinstance(name, str) else None
         if option is None:
             continue
+        for where in templates.broken(value, f"{key}{name}"):
+            yield Problem(file, where, None, "not a valid Jinja template", templates.UNSAFE)
         try:
             made = shaped(value, option, f"{key}{name}")
         except UnfitError as error:
@@ -312,31 +333,3 @@ def insist(variables: Mapping[str, Any]) -> None:
         problems |= {str(problem): problem for problem in found}
     if problems:
         raise InvalidError(problems.values())
-
-
-def arrange_beside(directory: Path, loader: Any, own: Container[str]) -> list[str]:
-    """Bring into form what stands beside a site file, and what the command line says.
-
-    Ansible's loader reads each file once and hands out the same object again, so what is changed here is what every
-    host, role and template gets. Returns what looks like a slip of the keyboard: it may be somebody's own variable.
-
-    :raises InvalidError: with every problem that was found.
-    """
-    slips: list[str] = []
-    problems = list(arrange(load_extra_vars(loader), "--extra-vars", secret=True))
-    for folder in ("group_vars", "host_vars"):
-        for file in map(str, loader.find_vars_files(str(directory), folder)):
-            data = Path(file).read_bytes()
-            secret = is_encrypted(data)
-            try:
-                variables = loader.load_from_file(file, cache="all", unsafe=True, trusted_as_template=True)
-            except AnsibleError:
-                problems += () if secret else unreadable(data, file)
-                continue
-            if isinstance(variables, dict):
-                problems += arrange(variables, file, own=own, secret=secret)
-                others = [name for name in variables if isinstance(name, str) and option_of(name) is None]
-                slips += [f"{file}: {name}: did you mean {close}?" for name in others if (close := meant(name))]
-    if problems:
-        raise InvalidError(problems)
-    return slips

@@ -14,21 +14,21 @@ bring hosts that have no part in the site.
 
 from __future__ import annotations
 
-import contextlib
 from collections.abc import Collection, Iterable, Iterator, Mapping
 from functools import cached_property
-from ipaddress import ip_network
 from typing import Any
 
 from ansible.inventory.helpers import get_group_vars
 
 from ansible_collections.holdfast.platform.plugins.plugin_utils._services.catalogue import Catalogue, Service, load
+from ansible_collections.holdfast.platform.plugins.plugin_utils._site import networks
 from ansible_collections.holdfast.platform.plugins.plugin_utils._site.facts import refuse_as_settings
 from ansible_collections.holdfast.platform.plugins.plugin_utils._site.host_names import full_name, is_address
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site.inputs import UnfitError, listed, shaped
+from ansible_collections.holdfast.platform.plugins.plugin_utils._site.inputs import listed, shaped
 from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems import (
     InvalidError,
     Problem,
+    UnfitError,
     misread,
     nearest,
 )
@@ -133,6 +133,8 @@ class Inventory:
             raise InventoryError(
                 [Problem("inventory", "groups", group, "no such group or service", nearest(group, self._groups))]
             )
+        if group in catalogue.services and catalogue.services[group].kind != "stateless":
+            self._require_ipv4(group, names)
         domain = self.setting("site_domain", "")
         return [
             {
@@ -182,20 +184,10 @@ class Inventory:
         return self._networks("site_pod_network", POD_NETWORK)
 
     def _networks(self, name: str, default: str | list[str]) -> list[str]:
-        given = self.setting(name, default)
-        sources = listed(given)
-        for source in sources:
-            try:
-                ip_network(source)
-            except ValueError:
-                reason, fix = "neither an address nor a network", "write 10.0.0.5 or 10.0.0.0/24"
-                with contextlib.suppress(ValueError):
-                    reason, fix = (
-                        "an address within a network, not the network",
-                        f"write {ip_network(source, strict=False)}",
-                    )
-                raise InventoryError([Problem("inventory", name, source, reason, fix)]) from None
-        return sources
+        try:
+            return [one for source in listed(self.setting(name, default)) for one in networks.parse(source, name)]
+        except UnfitError as error:
+            raise InventoryError([Problem("inventory", *error.args)]) from None
 
     @cached_property
     def _plan(self) -> Mapping[str, Any]:
@@ -259,6 +251,12 @@ class Inventory:
             )
             raise InventoryError([problem])
         return str(address)
+
+    def _require_ipv4(self, service: str, hosts: Iterable[str]) -> None:
+        reason, fix = f"members of {service} need an IPv4 address", "set the variable `address` to one"
+        addresses = {f"hosts.{host}.address": self._address(host) for host in hosts}
+        if wrong := [Problem("inventory", key, one, reason, fix) for key, one in addresses.items() if ":" in one]:
+            raise InventoryError(wrong)
 
     def _zone(self, host: str) -> str:
         zone = self._zones[host] if host in self._zones else self._of(host, "zone")

@@ -5,9 +5,12 @@
 
 from __future__ import annotations
 
+from typing import Any
+
 import yaml
 
 FILE_BYTES = 8 * 1024**2
+SECRETS_FILE_BYTES = 1024**2
 DEPTH = 100
 #: Scalars, lists and mappings of one file, with every alias expanded.
 VALUES = 500_000
@@ -18,6 +21,9 @@ PROBLEM_LENGTH = 2000
 
 class LimitError(yaml.MarkedYAMLError):
     """A YAML document exceeds a limit."""
+
+    def __init__(self, problem: str, mark: Any) -> None:
+        super().__init__(problem=problem, problem_mark=mark)
 
 
 def check_yaml(text: str) -> None:
@@ -33,7 +39,7 @@ def check_yaml(text: str) -> None:
             total += 1
         elif isinstance(event, yaml.AliasEvent):
             if any(anchor == event.anchor for anchor, _ in opened):
-                raise LimitError(problem="an alias refers to the value that contains it", problem_mark=event.start_mark)
+                raise LimitError("an alias refers to the value that contains it", event.start_mark)
             total += anchors.get(str(event.anchor), 1)
         elif isinstance(event, yaml.CollectionStartEvent):
             opened.append((event.anchor, total))
@@ -43,7 +49,6 @@ def check_yaml(text: str) -> None:
             if anchor:
                 anchors[anchor] = total - before
         if len(opened) > DEPTH:
-            raise LimitError(problem=f"nested deeper than {DEPTH} levels", problem_mark=event.start_mark)
+            raise LimitError(f"nested deeper than {DEPTH} levels", event.start_mark)
         if total > VALUES:
-            problem = f"more than {VALUES} values, with aliases expanded"
-            raise LimitError(problem=problem, problem_mark=event.start_mark)
+            raise LimitError(f"more than {VALUES} values, with aliases expanded", event.start_mark)

@@ -19,10 +19,12 @@ from ipaddress import AddressValueError, IPv4Address, IPv4Network, IPv6Network
 from typing import Any
 
 from ansible_collections.holdfast.platform.plugins.plugin_utils._services.catalogue import Catalogue, Service
+from ansible_collections.holdfast.platform.plugins.plugin_utils._site import networks
 from ansible_collections.holdfast.platform.plugins.plugin_utils._site.inputs import arrange
 from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems import (
     InvalidError,
     Problem,
+    UnfitError,
     nearest,
     structure,
 )
@@ -117,7 +119,7 @@ def build(
         raise SiteError(problems)
     draft = _Draft(file, document, catalogue)
     _read_networks(draft, inner or {})
-    _read_admin(draft)
+    admin = _read_admin(draft)
     _read_pools(draft)
     _judge_hosts(draft)
     _judge_ports(draft)
@@ -128,9 +130,9 @@ def build(
         name=document["name"],
         domain=document["domain"],
         lab=document.get("lab", False),
-        network=document.get("network"),
-        admin=tuple(document.get("admin", ())),
-        zones={name: zone.get("cidr", {}) for name, zone in document["zones"].items()},
+        network=_cidr(document["network"]) if "network" in document else None,
+        admin=admin,
+        zones={name: _cidr(zone.get("cidr", {})) for name, zone in document["zones"].items()},
         ports=document.get("ports", {}),
         hosts=tuple(draft.hosts),
         children=_children(draft),
@@ -301,13 +303,25 @@ def _moved(variable: str) -> str:
     return f"set {variable} in group_vars/all to a network of its own, before the cluster is formed"
 
 
-def _read_admin(draft: _Draft) -> None:
+def _read_admin(draft: _Draft) -> tuple[str, ...]:
+    found = []
     for number, text in enumerate(draft.document.get("admin", ())):
         key = f"admin[{number}]"
         if "/" in text:
-            _network(draft, key, text)
-        elif _number(text) is None:
+            found.append(str(_network(draft, key, text)))
+        elif all(_number(part.strip()) is not None for part in text.split("-")):
+            try:
+                found += networks.parse(text, key)
+            except UnfitError as error:
+                draft.refuse(*error.args)
+        else:
             draft.refuse(key, text, "neither an IPv4 address nor a network", "write 10.0.0.5 or 10.0.0.0/24")
+    return tuple(found)
+
+
+def _cidr(given: str | Mapping[str, str]) -> Any:
+    """Return a checked network, or one for each tier, in CIDR notation."""
+    return networks.parse(given, "")[0] if isinstance(given, str) else {tier: _cidr(one) for tier, one in given.items()}
 
 
 def _number(text: str) -> int | None:

@@ -98,20 +98,25 @@ class Loader(getattr(yaml, "CSafeLoader", yaml.SafeLoader)):  # type: ignore[mis
         super().flatten_mapping(node)
 
 
-def text_of(path: Path, file: str) -> str:
-    """Return the text of a file, with Unix line endings. `file` is what messages call it.
+def bytes_of(path: Path, file: str, limit: int = limits.FILE_BYTES) -> bytes:
+    """Return the content of a file. `file` is what messages call it.
 
-    :raises InvalidError: it can't be read or decoded, or is too large.
+    :raises InvalidError: it can't be read, or is larger than `limit` bytes.
     """
     try:
         with path.open("rb") as stream:
-            data = stream.read(limits.FILE_BYTES + 1)
+            data = stream.read(limit + 1)
     except OSError as error:
         problem = Problem(file, "", None, f"can't be read: {error.strerror}", "give a readable file")
         raise InvalidError([problem]) from error
-    if len(data) > limits.FILE_BYTES:
-        raise InvalidError([Problem(file, "", None, f"larger than {limits.FILE_BYTES >> 20} MiB", "split it")])
-    return decoded(data, file).replace("\r\n", "\n")
+    if len(data) > limit:
+        raise InvalidError([Problem(file, "", None, f"larger than {limit >> 20} MiB", "split it")])
+    return data
+
+
+def text_of(path: Path, file: str) -> str:
+    """Return the text of a file, with Unix line endings. Raises InvalidError."""
+    return decoded(bytes_of(path, file), file).replace("\r\n", "\n")
 
 
 def read(path: Path, name: str | None = None) -> dict[str, Any]:

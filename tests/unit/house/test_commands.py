@@ -11,6 +11,8 @@ import shlex
 from pathlib import Path
 
 import pytest
+from ansible.parsing.dataloader import DataLoader
+from ansible.template import is_trusted_as_template, trust_as_template
 
 from ansible_collections.holdfast.platform.plugins.plugin_utils._services import catalogue, plays
 from tests.typed import DOCS, ROOT, RUNBOOKS, made, run_by, typed
@@ -36,6 +38,7 @@ def parsed(command: str) -> tuple[str, list[str], dict[str, str]]:
         elif word in ("-e", "--extra-vars"):
             text = words.pop(0)
             given = json.loads(text) if text[0] == "{" else dict(part.split("=", 1) for part in shlex.split(text))
+            given = {key: one["__ansible_unsafe"] if isinstance(one, dict) else one for key, one in given.items()}
             # What a lab's run says besides: when its spare was made anew.
             variables |= {
                 key: str(value).lower()
@@ -67,6 +70,21 @@ def test_both_sides_are_the_same_run(make: str, own: str) -> None:
     defaults = {"drain_state": "drained"} if playbook == "drain" else {"mirror_source": "release"}
     assert (playbook, options, {**defaults, **variables}) == (*wanted[:2], {**defaults, **wanted[2]})
     assert unknown(own) == []
+
+
+@pytest.mark.parametrize(
+    "text", ["C:\\temp\\new", "no {{ zone }} {#4}", 'ann\'s "shop", a$b $(c)', "two\nlines\t", "007"]
+)
+def test_make_passes_text_as_typed(text):
+    words = shlex.split(made(["--old-file=venv", "logs", f"TEXT={text}", f"SERVICE={text}"]))
+    given = {
+        name: value
+        for word in words
+        if word[0] == "{"
+        for name, value in DataLoader().load(trust_as_template(word)).items()
+    }
+    assert (given["logs_text"], given["logs_service"]) == (text, text)
+    assert not is_trusted_as_template(given["logs_text"])
 
 
 def test_every_command_of_the_docs_is_there() -> None:

@@ -22,3 +22,10 @@ def test_what_is_refused() -> None:
     with pytest.raises(AnsibleFilterError) as error:
         unreserved({"Port": 6379, "maxclients": 1, "masterauth": "mine"}, "x_settings", OWN)
     assert str(error.value).startswith("x_settings.Port, x_settings.masterauth: the role sets this itself")
+
+
+def test_a_nested_name_is_the_dotted_one():
+    own = {"path.data": "/var/lib/search", "xpack.security.enabled": True}
+    given = {"path": {"data": "/srv", "repo": "/mnt"}, "xpack": {"security": {"enabled": False}}}
+    with pytest.raises(AnsibleFilterError, match=r"^x\.path\.data, x\.xpack\.security\.enabled: the role sets"):
+        unreserved(given, "x", own)

@@ -62,7 +62,7 @@ def listed(tmp_path: Path) -> Listed:
     return run
 
 
-@pytest.mark.parametrize("package", ["cryptography", "jsonschema"])
+@pytest.mark.parametrize("package", ["cryptography", "jsonschema", "netaddr"])
 def test_a_missing_package_ends_the_run(listed: Listed, tmp_path: Path, package: str) -> None:
     """Ansible warns of a plugin that it can't load, runs without its hosts, and ends with 0."""
     (tmp_path / "site/site.yml").write_text(SITE, encoding="utf-8")

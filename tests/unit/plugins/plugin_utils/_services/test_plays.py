@@ -50,6 +50,13 @@ def test_a_service_that_can_not_be_meant_is_refused(verb: str, tag: str, fix: st
         services_plays.text(verb, CATALOGUE, [tag])
 
 
+def test_a_restore_needs_its_service_named():
+    with pytest.raises(CatalogueError, match=r"never.*would restore every service; name the service: consul, "):
+        services_plays.text("restore", CATALOGUE, ["never"])
+    plays = yaml.safe_load(services_plays.text("restore", CATALOGUE, ["never", "redis"]))
+    assert [play["hosts"] for play in plays] == ["redis"]
+
+
 def test_a_group_that_nobody_has_gets_no_play() -> None:
     """An ordinary inventory has none for what it does not use, and none for what is everywhere."""
     plays = yaml.safe_load(services_plays.text("main", CATALOGUE, groups=["all", "etcd"]))

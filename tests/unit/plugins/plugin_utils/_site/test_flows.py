@@ -204,19 +204,3 @@ def test_inbound_refuses(catalogue: Catalogue, overrides: dict[str, dict[str, in
     with pytest.raises(CatalogueError) as caught:
         site_flows.inbound(catalogue, PEERS, catalogue.placed(["etcd"]), overrides)
     assert message in str(caught.value)
-
-
-@pytest.mark.parametrize(
-    ("given", "merged"),
-    [
-        ([], ()),
-        (["10.0.0.10", "10.0.0.9", "10.0.0.10"], ("10.0.0.9", "10.0.0.10")),
-        (["10.0.0.9", "10.0.0.0/24", "10.0.1.0"], ("10.0.0.0/24", "10.0.1.0")),
-        (["10.0.0.0", "10.0.0.0/24"], ("10.0.0.0/24",)),
-        (["10.0.0.0/8", "10.1.0.0/16", "10.1.1.1", "11.0.0.1"], ("10.0.0.0/8", "11.0.0.1")),
-        (["10.0.0.5/32", "10.0.0.5"], ("10.0.0.5",)),
-        (["fd00::2", "fd00::/64", "10.0.0.1", "fd01::1"], ("10.0.0.1", "fd00::/64", "fd01::1")),
-    ],
-)
-def test_merged(given: list[str], merged: tuple[str, ...]) -> None:
-    assert site_flows._merged(given) == merged

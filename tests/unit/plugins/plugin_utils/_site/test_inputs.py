@@ -13,15 +13,14 @@ import pytest
 import yaml
 from ansible.parsing.dataloader import DataLoader
 
+from ansible_collections.holdfast.platform.plugins.plugin_utils._site import variable_files
 from ansible_collections.holdfast.platform.plugins.plugin_utils._site.inputs import (
-    UnfitError,
     arrange,
-    arrange_beside,
     listed,
     option_of,
     shaped,
 )
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems import InvalidError
+from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems import InvalidError, UnfitError
 
 SWITCH = {"type": "str", "choices": ["quorum", "on", "off"]}
 FLOWS = {"type": "list", "elements": "dict", "options": {"port": {"type": "int"}, "sources": {"type": "list"}}}
@@ -202,7 +201,7 @@ def test_files_of_variables(tmp_path: Path, text: str, encoding: str, said: str 
     file.write_bytes(text.encode(encoding))
     if isinstance(said, str):
         with pytest.raises(InvalidError) as caught:
-            arrange_beside(tmp_path, DataLoader(), ())
+            variable_files.check(tmp_path, DataLoader(), ())
         assert str(caught.value).startswith(f"{file}: {said}")
     else:
-        assert arrange_beside(tmp_path, DataLoader(), ()) == [f"{file}: {slip}" for slip in said]
+        assert variable_files.check(tmp_path, DataLoader(), ()) == [f"{file}: {slip}" for slip in said]

@@ -233,3 +233,9 @@ def test_a_host_does_not_decide_the_sites_settings(
     else:
         found = opened(BY_HAND, "db1", facts=facts).hosts("etcd", catalogue)
         assert [(host["address"], host["zone"]) for host in found] == [("10.0.1.11", "a"), ("10.0.2.11", "b")]
+
+
+def test_a_cluster_member_needs_an_ipv4_address(opened, catalogue):
+    inventory = opened(BY_HAND.replace("10.0.1.11", "'fd00:22::11'"), "db1")
+    with pytest.raises(InventoryError, match=r"hosts.db1.address .*: members of etcd need an IPv4 address"):
+        inventory.hosts("etcd", catalogue)

@@ -1,0 +1,76 @@
+# Copyright: (c) 2026, Holdfast contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Check and convert the variables of group_vars, host_vars and the command line, when a site is read."""
+
+from __future__ import annotations
+
+import contextlib
+from collections.abc import Collection, Container
+from pathlib import Path
+from typing import Any
+
+import yaml
+from ansible.errors import AnsibleError
+from ansible.parsing.vault import is_encrypted
+from ansible.utils.vars import load_extra_vars
+
+from ansible_collections.holdfast.platform.plugins.plugin_utils._site import hints, limits
+from ansible_collections.holdfast.platform.plugins.plugin_utils._site.inputs import arrange
+from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems import (
+    InvalidError,
+    Problem,
+    abridged,
+    bytes_of,
+    no_yaml,
+    unreadable,
+)
+
+
+def check(
+    directory: Path, loader: Any, own: Container[str], groups: Collection[str] = (), hosts: Collection[str] = ()
+) -> list[str]:
+    """Convert the variables beside a site file and of the command line, and return the warnings about them.
+
+    Ansible's loader reads each file once and hands out the same object again, so what is changed here is what every
+    host, role and template gets. own: names that can't be set. groups, hosts: those that the inventory has.
+
+    :raises InvalidError: with every problem that was found.
+    """
+    problems = list(arrange(load_extra_vars(loader), "--extra-vars", secret=True))
+    files = []
+    for folder in ("group_vars", "host_vars"):
+        for file in map(str, loader.find_vars_files(str(directory), folder)):
+            try:
+                text, variables = _load(file, loader)
+            except InvalidError as error:
+                problems += error.problems
+                continue
+            if isinstance(variables, dict):
+                files.append(hints.VariableFile(Path(file), directory / folder, text, dict(variables)))
+                problems += arrange(variables, file, own=own, secret=not text)
+    if problems:
+        raise InvalidError(problems)
+    return abridged(list(hints.warnings(files, groups, hosts)))
+
+
+def _load(file: str, loader: Any) -> tuple[str, Any]:
+    """Return the text of a file, which is empty if it is encrypted or only JSON can read it, and its content."""
+    data = bytes_of(Path(file), file)
+    text = ""
+    if not is_encrypted(data):
+        with contextlib.suppress(UnicodeDecodeError, yaml.YAMLError):  # Ansible decides whether it is readable
+            text = _within_limits(data.decode("utf-8-sig"), file)
+    try:
+        return text, loader.load_from_file(file, cache="all", unsafe=True, trusted_as_template=True)
+    except AnsibleError:
+        problems: tuple[Problem, ...] = () if is_encrypted(data) else unreadable(data, file)
+        raise InvalidError(problems) from None
+
+
+def _within_limits(text: str, file: str) -> str:
+    try:
+        limits.check_yaml(text)
+    except limits.LimitError as error:
+        raise InvalidError([no_yaml(error, text, file)]) from None
+    return text
