@@ -75,11 +75,8 @@ def shaped(value: Any, option: Option, key: str) -> Any:
     """
     if _later(value):
         return value
-    if option.get("declared", {}).get("type") == "list":
-        if value is None:
-            raise UnfitError(key, None, "has no items", "write [] for an empty list, or remove it for the default")
-    elif "declared" in option:
-        return _checked(value, option, key)
+    if "declared" in option:
+        value = _checked(value, option, key)
     made = _SHAPES[option["type"]](value, option, key) if option["type"] in _SHAPES else value
     choices = option.get("choices") if option["type"] != "list" else None
     if choices and made not in choices:
@@ -88,14 +85,21 @@ def shaped(value: Any, option: Option, key: str) -> Any:
 
 
 def _checked(value: Any, option: Option, key: str) -> Any:
-    """Check a value against `types` of its descriptor. The role converts it, with the filter `typed`."""
+    """Check a value against `types` of its descriptor.
+
+    Only for an option of type int is the result converted. The role converts the others, with the filter `typed`.
+    """
+    if option["declared"]["type"] == "list":
+        if value is None:
+            raise UnfitError(key, None, "has no items", "write [] for an empty list, or remove it for the default")
+        return value
     value = known = _written(value, dict)
     if isinstance(value, dict):
         # Only the key of a template can be checked now.
         fallback = option["declared"].get("values", {}).get("min", 0)
         known = {name: fallback if _later(one) else one for name, one in value.items()}
-    quantities.converted(known, option["declared"], key, option.get("default"))
-    return value
+    converted = quantities.converted(known, option["declared"], key, option.get("default"))
+    return converted if option["type"] == "int" else value
 
 
 def _later(value: Any) -> bool:
@@ -140,9 +144,10 @@ def _list(value: Any, option: Option, key: str) -> list[Any]:
     elements = option.get("elements", "raw")
     if isinstance(value, dict) or (elements == "dict" and value and not isinstance(value, list)):
         raise UnfitError(key, value, "must be a list", "write each item on a line of its own, after a dash")
+    of_items = {name: one for name, one in option.items() if name != "declared"}
     # A password may hold a comma.
     items = [value] if option.get("no_log") and isinstance(value, str) else listed(value)
-    return [shaped(item, {**option, "type": elements}, f"{key}[{number}]") for number, item in enumerate(items)]
+    return [shaped(item, {**of_items, "type": elements}, f"{key}[{number}]") for number, item in enumerate(items)]
 
 
 def lines(value: Any) -> Any:

@@ -10,5 +10,8 @@ flows:
   - {from: [backups, tier/data], to: sftp}
 secrets:
   host_key: {kind: ssh_key, rotation: dual}
+types:
+  backup_store_quota: {type: size, unit: B, min: 1MiB}
+  backup_store_keep_deleted: {type: duration, unit: d}
 verbs: [main, verify, rotate]
 last: [rotate]    # services take a new value before who uses it does

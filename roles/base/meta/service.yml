@@ -15,4 +15,7 @@ secrets:
 inputs:
   base_users: {keys: lines, sudo: bool}
   base_repositories: {uris: words, suites: words, components: words, key: str}
+types:
+  base_confirm_within: {type: duration, unit: s}
+  base_journal_size: {type: size, unit: B, min: 1MiB, allow: [0]}
 verbs: [main, verify, rotate]

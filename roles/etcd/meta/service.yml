@@ -20,5 +20,8 @@ packages: [etcd-.*]
 backup: {method: restic, every: 1h}
 data: [/var/lib/etcd/*/member, /var/lib/etcd/member]
 types:
+  etcd_heartbeat_interval: {type: duration, unit: ms}
+  etcd_election_timeout: {type: duration, unit: ms}
+  etcd_quota_backend_bytes: {type: size, unit: B, min: 1MiB, allow: [0, -1]}
   etcd_backup_keep: {type: map, keys: [last, yearly], values: {type: count, allow: [unlimited, -1]}}
 verbs: [main, verify, backup, restore, rotate, upgrade, remove]

@@ -32,6 +32,14 @@ logs: {audit: [/var/log/kubernetes/audit/*.log]}
 programs: [etcd]
 data: [/etc/kubernetes/kubelet.conf, /etc/kubernetes/pki/ca.key, /var/lib/etcd/member]
 types:
+  kubernetes_node_monitor_seconds: {type: duration, unit: s}
+  kubernetes_etcd_heartbeat_interval: {type: duration, unit: ms}
+  kubernetes_etcd_election_timeout: {type: duration, unit: ms}
+  kubernetes_etcd_quota_backend_bytes: {type: size, unit: B, min: 1MiB, allow: [0, -1]}
+  kubernetes_audit_days: {type: duration, unit: d}
+  kubernetes_audit_megabytes: {type: size, unit: MiB}
+  kubernetes_certificate_days: {type: duration, unit: d}
+  kubernetes_remove_timeout: {type: duration, unit: s}
   kubernetes_backup_keep: {type: map, keys: [last, yearly], values: {type: count, allow: [unlimited, -1]}}
 verbs: [main, verify, backup, restore, rotate, upgrade, remove, drill]
 hosts: {upgrade: "kubernetes:kubernetes_worker", remove: "kubernetes:kubernetes_worker"}

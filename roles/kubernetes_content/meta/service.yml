@@ -4,5 +4,9 @@ tier: app
 kind: stateless
 after: [kubernetes_worker]
 reads: [kubernetes/metrics]
+types:
+  kubernetes_content_dns_cache: {type: duration, unit: s}
+  kubernetes_content_nodes_timeout: {type: duration, unit: s}
+  kubernetes_content_timeout: {type: duration, unit: s}
 verbs: [main, verify]
 follows: [kubernetes]    # kube-proxy is of the cluster's version

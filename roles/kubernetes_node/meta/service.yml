@@ -15,5 +15,8 @@ metrics: {port: kubelet, login: {secret: kubernetes/metrics}, ca: kubernetes/ca}
 programs: [containerd, cni-plugins, kubernetes]
 data: [/etc/kubernetes/kubelet.conf]
 logs: {units: [containerd.service, kubelet.service, kubernetes-balancer.service], containers: [/var/log/pods/*/*/*.log]}
+types:
+  kubernetes_node_memory: {type: size, unit: MiB}
+  kubernetes_node_drain_timeout: {type: duration, unit: s}
 verbs: [main, verify, upgrade]
 hosts: {upgrade: ""}     # one of the steps of the cluster's

@@ -47,5 +47,16 @@ packages: [postgresql-.*, patroni, pgbouncer, haproxy, pgbackrest]
 backup: {method: pgbackrest, every: 6h, rpo: 5m}
 data: [/var/lib/postgresql/*/*/PG_VERSION]
 logs: {units: [patroni.service, pgbouncer.service, haproxy.service, prometheus-postgres-exporter.service, prometheus-pgbouncer-exporter.service]}
+types:
+  postgresql_ttl: {type: duration, unit: s}
+  postgresql_loop_wait: {type: duration, unit: s}
+  postgresql_retry_timeout: {type: duration, unit: s}
+  postgresql_maximum_lag_on_failover: {type: size, unit: B}
+  postgresql_backup_days: {type: duration, unit: d}
+  postgresql_backup_weekly_days: {type: duration, unit: d}
+  postgresql_backup_hold: {type: size, unit: B, min: 1MiB, allow: [0]}
+  postgresql_backup_limit: {type: size, unit: B, min: 1MiB}
+  postgresql_rotation_drain: {type: duration, unit: s}
+  postgresql_upgrade_longest_transaction: {type: duration, unit: s}
 verbs: [main, verify, backup, restore, upgrade, remove, drill, rotate]
 hosts: {drill: "{{ drill_group | default('pool_spare') }}"}     # hosts that are no members

@@ -34,5 +34,11 @@ backup: {method: restic, every: 1h}
 data: [/var/lib/redis/dump.rdb, /var/lib/redis/appendonly*/*]
 logs: {units: [redis-server.service, redis-sentinel.service, prometheus-redis-exporter.service]}
 types:
+  redis_maxmemory: {type: size, unit: B, min: 1MiB, allow: [0]}
+  redis_min_replicas_max_lag: {type: duration, unit: s}
+  redis_down_after: {type: duration, unit: ms}
+  redis_failover_timeout: {type: duration, unit: ms}
+  redis_guard_lag: {type: size, unit: B}
+  redis_rotation_drain: {type: duration, unit: s}
   redis_backup_keep: {type: map, keys: [last, yearly], values: {type: count, allow: [unlimited, -1]}}
 verbs: [main, verify, backup, restore, rotate, upgrade, remove]

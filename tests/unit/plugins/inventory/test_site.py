@@ -197,7 +197,7 @@ def test_an_ordinary_inventory_of_that_name_is_left_to_ansible(listed: Listed, t
 def test_variables_of_roles_arrive_in_form(listed: Listed, tmp_path: Path) -> None:
     """Files beside the site file, its own variables, and the command line; templates and vaults are for the run."""
     (tmp_path / "site" / "site.yml").write_text(
-        SITE.replace("motto: shared", "base_updates: 'no', redis_maxmemory: 5"), encoding="utf-8"
+        SITE.replace("motto: shared", "base_updates: 'no', redis_maxmemory: 5000000"), encoding="utf-8"
     )
     files = {
         "group_vars/all/names.yml": "base_time_servers: a.example, b.example\nbase_hosts:\nword: 'no'\n",
@@ -217,7 +217,7 @@ def test_variables_of_roles_arrive_in_form(listed: Listed, tmp_path: Path) -> No
         "base_known_hosts": "{{ word }}",
         "base_ssh_root": "no",
         "base_updates": False,
-        "redis_maxmemory": "5",
+        "redis_maxmemory": "5000000",
         "etcd_remove_data": False,
         "etcd_client_port": 1,
     }

@@ -87,7 +87,7 @@ def test_what_is_taken(written: str, option: dict[str, Any], value: Any) -> None
         ("etcd_client_port", 1.5, "not a whole number"),
         ("etcd_client_port", True, "not a whole number"),
         ("postgresql_drill_begun", "noon", "not a number"),
-        ("backup_store_quota", "much", 'backup_store_quota ("much"): not a size; write it as 20G'),
+        ("backup_store_quota", "much", 'backup_store_quota ("much"): not a size; write it like 512MiB'),
         (
             "etcd_cluster_name",
             False,

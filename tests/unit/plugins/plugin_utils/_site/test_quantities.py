@@ -82,3 +82,15 @@ def test_a_retention_map_keeps_its_defaults_and_refuses_unknown_keys(variable):
 @pytest.mark.parametrize("variable", [name for one in SERVICES.values() for name in (*one.types, *one.verbatim)])
 def test_descriptors_name_variables_of_their_role(variable):
     assert inputs.option_of(variable).keys() & {"declared", "verbatim"}
+
+
+def test_an_integer_option_takes_a_unit():
+    variables = {"etcd_quota_backend_bytes": "8GiB", "postgresql_backup_days": "2w", "redis_down_after": "5s"}
+    assert not list(inputs.arrange(variables, "all.yml"))
+    assert list(variables.values()) == [8 * 1024**3, 14, 5000]
+
+
+@pytest.mark.parametrize("variable", ["redis_maxmemory", "backup_store_quota", "postgresql_backup_limit"])
+def test_a_few_bytes_are_refused_where_they_would_delete_data(variable):
+    [problem] = inputs.arrange({variable: 8}, "all.yml")
+    assert str(problem) == f"all.yml: {variable} (8): too small (a number without a unit is in B); the minimum is 1MiB"
