@@ -23,10 +23,14 @@ attributes:
     description: It only reads.
 options:
   units:
-    description: Units that have to be active. A failed unit of any name is a problem too.
+    description: Units that have to be active. For a timer, the service of the same name must not have failed.
     type: list
     elements: str
     default: []
+  failed_units:
+    description: Whether to report every failed unit of the host along with O(units), whichever service it belongs to.
+    type: bool
+    default: false
   settings:
     description: Kernel settings that have to be in force.
     type: dict
@@ -111,6 +115,7 @@ def main() -> None:
     module = AnsibleModule(
         argument_spec={
             "units": {"type": "list", "elements": "str", "default": []},
+            "failed_units": {"type": "bool", "default": False},
             "settings": {"type": "dict", "default": {}},
             "checks": {
                 "type": "list",
@@ -144,7 +149,7 @@ def main() -> None:
         if given["units"]:
             states = run(["systemctl", "is-active", "--", *given["units"]], check=False).out
             failed = run(["systemctl", "list-units", "--failed", "--plain", "--no-legend"]).out
-            problems += checks.judge_units(given["units"], states, failed)
+            problems += checks.judge_units(given["units"], states, failed, any_unit=given["failed_units"])
     except Failed as error:
         problems.append(str(error))
     problems += checks.judge_settings(given["settings"], checks.read_setting)

@@ -35,12 +35,17 @@ def judge_check(check: Check, done: Done | str) -> str:
     return f"{check.says} (`{' '.join(check.argv)}` ended with {done.status} and said: {said or 'nothing'})"
 
 
-def judge_units(names: Sequence[str], states: str, failed: str) -> list[str]:
+def judge_units(names: Sequence[str], states: str, failed: str, *, any_unit: bool = False) -> list[str]:
     """Complaints about units. states is what `systemctl is-active NAMES` printed, a line each; failed what
-    `systemctl list-units --failed --plain --no-legend` printed."""
+    `systemctl list-units --failed --plain --no-legend` printed.
+
+    Of the failed units, only the services that the named timers start count, unless any_unit is set.
+    """
     answers = itertools.zip_longest(names, states.split(), fillvalue="in no known state")
     problems = [f"{name} is {state}" for name, state in answers if state != "active"]
-    return problems + [f"{line.split()[0]} has failed" for line in failed.splitlines() if line.strip()]
+    scheduled = {re.sub(r"\.timer$", ".service", name) for name in names}
+    others = [line.split()[0] for line in failed.splitlines() if line.strip() and line.split()[0] not in names]
+    return problems + [f"{name} has failed" for name in others if any_unit or name in scheduled]
 
 
 def judge_settings(wanted: Mapping[str, object], read: Callable[[str], str | None]) -> list[str]:

@@ -59,11 +59,18 @@ FAILED = "backup.service loaded failed failed Back up\n\nother.timer loaded fail
         (["a", "b"], "inactive\nfailed\n", "", ["a is inactive", "b is failed"]),
         pytest.param(["a", "b"], "active\n", "", ["b is in no known state"], id="systemctl said less"),
         pytest.param(["a"], "", "", ["a is in no known state"], id="systemctl said nothing"),
-        (["a"], "active\n", FAILED, ["backup.service has failed", "other.timer has failed"]),
+        pytest.param(["a"], "active\n", FAILED, [], id="units of other services"),
+        pytest.param(["backup.timer"], "active\n", FAILED, ["backup.service has failed"], id="a timer's service"),
+        pytest.param(["backup.service"], "failed\n", FAILED, ["backup.service is failed"], id="reported once"),
     ],
 )
 def test_judge_units(names: list[str], states: str, failed: str, problems: list[str]) -> None:
     assert judge_units(names, states, failed) == problems
+
+
+def test_all_failed_units_are_reported_on_request() -> None:
+    problems = ["backup.service has failed", "other.timer has failed"]
+    assert judge_units(["a"], "active\n", FAILED, any_unit=True) == problems
 
 
 @pytest.mark.parametrize(
