@@ -1,9 +1,9 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""How long lines are kept: each day has an index for each tier, which goes as a whole.
+"""Log retention: there is one index per day and tier, and it is deleted as a whole.
 
-Elasticsearch's own lifecycles would do it, too, where the installed distribution has them.
+Index lifecycle management would do the same, but not every Elasticsearch distribution has it.
 """
 
 from __future__ import annotations
@@ -11,9 +11,11 @@ from __future__ import annotations
 import json
 import re
 import sys
-from collections.abc import Iterable, Mapping
-from datetime import date, datetime, timedelta, timezone
+from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import dataclass
+from datetime import date, datetime, timezone
 from pathlib import Path
+from typing import Any
 
 from ansible_collections.holdfast.platform.plugins.module_utils._cluster.members import path
 from ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch.client import Client, insist, read
@@ -22,38 +24,88 @@ from ansible_collections.holdfast.platform.plugins.module_utils._host.run import
 PREFIX = "holdfast-logs-"
 #: Those of spans, and of what else Jaeger reads.
 TRACES = "holdfast-traces-jaeger-"
-_NAME = re.compile(rf"(?:{PREFIX}([a-z]+)|{TRACES}[a-z]+)-(\d{{4}})\.(\d\d)\.(\d\d)")
+#: The request for the rows that `parse` takes.
+LIST = f"/_cat/indices/{PREFIX}*,{TRACES}*?format=json&bytes=b&h=index,status,pri,rep,pri.store.size"
+_NAME = re.compile(rf"(?:{PREFIX}([a-z0-9_]+)|{TRACES}[a-z]+)-(\d{{4}})\.(\d\d)\.(\d\d)")
 
 
-def due(names: Iterable[str], keep: Mapping[str, int], today: date) -> list[str]:
-    """Return the indices that are older than their tier is kept. Those of unknown tiers stay.
+@dataclass(frozen=True)
+class Index:
+    """A daily index that a collector created. tier is a key of `logs_keep`; size is in bytes, with replicas."""
 
-    keep: days by tier, `traces` among them. A day's index goes when its last line is that old.
+    name: str
+    tier: str
+    day: date
+    is_open: bool
+    shards: int
+    replicas: int
+    size: int
+
+
+def parse(rows: Iterable[Mapping[str, Any]]) -> list[Index]:
+    """Return the daily indices among the rows of `_cat/indices`, oldest first.
+
+    An application can name any tier in an OTLP attribute. Such an index counts as `long`.
     """
     found = []
-    for name in names:
-        match = _NAME.fullmatch(name)
-        if match and (tier := match[1] or "traces") in keep:
+    for row in rows:
+        match = _NAME.fullmatch(row["index"])
+        if not match:
+            continue
+        try:
             day = date(int(match[2]), int(match[3]), int(match[4]))
-            if today - day > timedelta(days=keep[tier]):
-                found.append(name)
-    return sorted(found)
+        except ValueError:
+            continue
+        tier = "traces" if match[1] is None else match[1] if match[1] in ("short", "audit") else "long"
+        # Closed and unassigned indices report no size.
+        primaries, replicas, size = (int(row.get(key) or 0) for key in ("pri", "rep", "pri.store.size"))
+        is_open = row.get("status") == "open"
+        found.append(Index(match[0], tier, day, is_open, primaries * (1 + replicas), replicas, size * (1 + replicas)))
+    return sorted(found, key=lambda index: (index.day, index.name))
+
+
+def expired(indices: Iterable[Index], keep: Mapping[str, int], today: date) -> list[Index]:
+    """Return the indices whose newest record is older than the retention of their tier. keep: days by tier."""
+    return [index for index in indices if (today - index.day).days > keep[index.tier]]
+
+
+def over_limit(indices: Sequence[Index], max_size: int, today: date) -> list[Index]:
+    """Return the oldest indices that have to go for the rest to fit max_size bytes, but no audit or current ones."""
+    excess, found = sum(index.size for index in indices) - max_size, []
+    for index in indices:
+        if excess > 0 and index.size and index.tier != "audit" and index.day < today:
+            found.append(index)
+            excess -= index.size
+    return found
+
+
+def enforce(client: Client, keep: Mapping[str, int], max_size: int | None, today: date) -> None:
+    """Delete what has expired or exceeds the size limit. Raises Failed, also if the rest still exceeds it."""
+    indices = parse(read(client, LIST))
+    reasons = dict.fromkeys(expired(indices, keep, today), "older than logs_keep")
+    if max_size is not None:
+        rest = [index for index in indices if index not in reasons]
+        reasons.update(dict.fromkeys(over_limit(rest, max_size, today), "over logs_max_size"))
+    for index, reason in reasons.items():
+        insist(client, f"{path(index.name)}?ignore_unavailable=true", "DELETE")
+        print(f"deleted {index.name}: {reason}", flush=True)
+    size = sum(index.size for index in indices if index not in reasons)
+    if max_size is not None and size > max_size:
+        raise Failed(
+            f"audit logs and today's indices alone take {size >> 20} MiB, and logs_max_size is {max_size >> 20} MiB: "
+            "raise it, or lower logs_keep.audit"
+        )
 
 
 def main() -> int:
-    """What the timer starts, with the name of a JSON file: how to reach Elasticsearch, and `keep`."""
+    """Entry point of the timer. The argument is a JSON file: access to Elasticsearch, `keep` and `max_size`."""
     given = json.loads(Path(sys.argv[1]).read_text(encoding="utf-8"))
-    keep = {tier: int(days) for tier, days in given.pop("keep").items()}
-    client = Client(**given)
+    keep, max_size = given.pop("keep"), given.pop("max_size")
     try:
-        names = [one["index"] for one in read(client, f"/_cat/indices/{PREFIX}*,{TRACES}*?format=json&h=index")]
-        old = due(names, keep, datetime.now(timezone.utc).date())
-        for name in old:
-            insist(client, f"{path(name)}?ignore_unavailable=true", "DELETE")
+        enforce(Client(**given), keep, None if max_size == "unlimited" else max_size, datetime.now(timezone.utc).date())
     except Failed as error:
-        print(f"old lines stay: {error}", file=sys.stderr)
+        print(f"log retention failed: {error}", file=sys.stderr)
         return 1
-    print(f"removed {', '.join(old)}" if old else "nothing is older than it is kept")
     return 0
 
 

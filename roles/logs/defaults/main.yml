@@ -1,8 +1,12 @@
 ---
-# Days for which lines are kept: `short` those for debugging, `long` all others, `audit` who logged in and what they did as root; and `traces`.
+# Retention by tier, in days or with a unit such as 12w: `short` is debug logs, `audit` logins and sudo, `long` all other logs, and
+# `traces`. A tier that is left out keeps its default.
 logs_keep: {short: 7, long: 30, audit: 365, traces: 7}
 
-# Copies of each line beside the first one.
+# Disk space for all logs and traces with their replicas, such as 200GiB. Above it the oldest days are deleted early, except audit logs.
+logs_max_size: unlimited
+
+# Number of replicas of each index. A change also applies to existing indices.
 logs_replicas: 1
 
 # Members of Elasticsearch: `name` and `address` each. By default those of the site.

@@ -5,16 +5,21 @@ argument_specs:
     description: The variables of defaults/main.yml, with their types.
     options:
       logs_keep:
-        description: 'Days for which lines are kept: `short` those for debugging, `long` all others, `audit` who logged in
-          and what they did as root.'
+        description: 'Retention by tier, in days or with a unit such as 12w: `short` is debug logs, `audit` logins and sudo,
+          `long` all other logs, and `traces`. A tier that is left out keeps its default.'
         type: dict
         default:
           short: 7
           long: 30
           audit: 365
           traces: 7
+      logs_max_size:
+        description: Disk space for all logs and traces with their replicas, such as 200GiB. Above it the oldest days are
+          deleted early, except audit logs.
+        type: raw
+        default: unlimited
       logs_replicas:
-        description: Copies of each line beside the first one.
+        description: Number of replicas of each index. A change also applies to existing indices.
         type: int
         default: 1
       logs_elasticsearch_members:

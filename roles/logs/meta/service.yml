@@ -10,4 +10,8 @@ secrets:
   keeper: {length: 32, rotation: alternate}    # what reads all, and removes what is old
 connects: {elasticsearch: http}
 reads: [elasticsearch/admin]
+types:
+  logs_keep: {type: map, values: {type: duration, unit: d}}
+  logs_max_size: {type: size, unit: B, min: 1GiB, allow: [unlimited]}
+  logs_replicas: {type: count}
 verbs: [main, verify, rotate]

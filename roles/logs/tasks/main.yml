@@ -2,7 +2,16 @@
 - name: Tell Elasticsearch how lines are kept, and who writes them
   holdfast.platform.elasticsearch_state:
   module_defaults:
-    holdfast.platform.elasticsearch_state: "{{ __logs_state }}"
+    holdfast.platform.elasticsearch_state: "{{ __logs_access | combine(__logs_admin, __logs_state) }}"
+  run_once: true
+
+- name: Apply the replica count to existing indices
+  holdfast.platform.logs_indices:
+    replicas: "{{ __logs_replicas }}"
+    keep: "{{ __logs_keep }}"
+    zones: "{{ logs_elasticsearch_members | map(attribute='zone', default='') | unique | length }}"
+  module_defaults:
+    holdfast.platform.logs_indices: "{{ __logs_access | combine(__logs_admin) }}"
   run_once: true
 
 - name: Apply the configuration

@@ -3,14 +3,15 @@ __logs_timer: holdfast-logs.timer
 __logs_port: "{{ lookup('holdfast.platform.port', 'elasticsearch', 'http') }}"
 __logs_members: "{{ dict(logs_elasticsearch_members | map(attribute='name') | zip(logs_elasticsearch_members | holdfast.platform.endpoints(__logs_port))) }}"
 __logs_access: {members: "{{ __logs_members }}", ca: /etc/holdfast/ca.crt}
+__logs_admin:
+  user: "{{ lookup('holdfast.platform.user', 'elasticsearch/admin', 'holdfast') }}"
+  password: "{{ lookup('holdfast.platform.secret', 'elasticsearch/admin') }}"
+__logs_keep: "{{ logs_keep | holdfast.platform.typed('logs_keep') }}"
+__logs_replicas: "{{ logs_replicas | holdfast.platform.typed('logs_replicas') }}"
 
 # What Elasticsearch has to know: how lines are stored, who writes them, and who reads and removes them.
 __logs_state:
   owner: logs
-  members: "{{ __logs_members }}"
-  ca: /etc/holdfast/ca.crt
-  user: "{{ lookup('holdfast.platform.user', 'elasticsearch/admin', 'holdfast') }}"
-  password: "{{ lookup('holdfast.platform.secret', 'elasticsearch/admin') }}"
   index_templates: "{{ {'holdfast-logs': __logs_template, 'holdfast-traces': __logs_traces_template} }}"
   roles:
     holdfast-logs-writer: {indices: [{names: &all [holdfast-logs-*, holdfast-traces-*], privileges: [auto_configure, create_doc]}]}
@@ -25,7 +26,7 @@ __logs_template:
   index_patterns: [holdfast-logs-*]
   priority: 500
   template:
-    settings: {number_of_shards: 1, number_of_replicas: "{{ logs_replicas | int }}", codec: best_compression}
+    settings: {number_of_shards: 1, number_of_replicas: "{{ __logs_replicas }}", codec: best_compression}
     mappings:
       subobjects: false      # a field may be called like the beginning of another one
       dynamic_templates:
@@ -38,7 +39,7 @@ __logs_traces_template:
   index_patterns: [holdfast-traces-*]
   priority: 500
   template:
-    settings: {number_of_shards: 1, number_of_replicas: "{{ logs_replicas | int }}", codec: best_compression}
+    settings: {number_of_shards: 1, number_of_replicas: "{{ __logs_replicas }}", codec: best_compression}
     mappings:
       dynamic: false
       properties:
@@ -80,4 +81,5 @@ __logs_keeper: "{{ lookup('holdfast.platform.credentials', __logs_logins) | last
 __logs_keeper_settings:
   user: "{{ __logs_keeper.user }}"
   password: "{{ __logs_keeper.password }}"
-  keep: "{{ {'traces': 7} | combine(logs_keep) }}"
+  keep: "{{ __logs_keep }}"
+  max_size: "{{ logs_max_size | holdfast.platform.typed('logs_max_size') }}"

@@ -9,9 +9,10 @@ from datetime import date
 
 import pytest
 
-from ansible_collections.holdfast.platform.plugins.module_utils._logs.keeping import due
+from ansible_collections.holdfast.platform.plugins.module_utils._logs.keeping import expired, over_limit, parse
 
 KEEP = {"short": 7, "long": 30, "audit": 365, "traces": 3}
+TODAY = date(2026, 12, 22)
 
 
 @pytest.mark.parametrize(
@@ -23,7 +24,11 @@ KEEP = {"short": 7, "long": 30, "audit": 365, "traces": 3}
         ("holdfast-logs-long-2026.11.21", True),
         ("holdfast-logs-audit-2026.11.21", False),
         ("holdfast-logs-audit-2025.12.21", True),
-        ("holdfast-logs-other-2020.01.01", False),
+        ("holdfast-logs-frontend-2026.11.21", True),  # an unknown tier counts as long
+        ("holdfast-logs-frontend-2026.12.14", False),
+        ("holdfast-logs-web_2-2026.11.21", True),
+        ("holdfast-logs-traces-2026.12.14", False),
+        ("holdfast-logs-long-2020.13.01", False),
         ("holdfast-logs-long-2020.01.01-kept", False),
         ("orders-long-2020.01.01", False),
         ("holdfast-traces-jaeger-span-2026.12.18", True),
@@ -31,4 +36,22 @@ KEEP = {"short": 7, "long": 30, "audit": 365, "traces": 3}
     ],
 )
 def test_a_day_goes_when_its_tier_is_not_kept_any_longer(name, goes):
-    assert due([name], KEEP, date(2026, 12, 22)) == ([name] if goes else [])
+    assert [index.name for index in expired(parse([{"index": name}]), KEEP, TODAY)] == ([name] if goes else [])
+
+
+@pytest.mark.parametrize(
+    ("max_size", "deleted"),
+    [
+        (1000, []),
+        (999, ["long-2026.12.19"]),
+        (800, ["long-2026.12.19"]),
+        (799, ["long-2026.12.19", "short-2026.12.21"]),
+        (0, ["long-2026.12.19", "short-2026.12.21"]),
+    ],
+)
+def test_the_size_limit_takes_the_oldest_days_but_no_audit_or_current_ones(max_size, deleted):
+    names = ["short-2026.12.21", "long-2026.12.22", "audit-2026.01.01", "long-2026.12.19", "long-2027.01.01"]
+    rows = [{"index": f"holdfast-logs-{name}", "rep": "1", "pri.store.size": "100"} for name in names]
+    rows.append({"index": "holdfast-logs-long-2026.12.01", "rep": "1", "pri.store.size": None})
+    found = over_limit(parse(rows), max_size, TODAY)
+    assert [index.name.removeprefix("holdfast-logs-") for index in found] == deleted

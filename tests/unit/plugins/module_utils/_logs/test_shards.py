@@ -1,0 +1,21 @@
+# Copyright: (c) 2026, Holdfast contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""How many shards the logs need, and how many a cluster allows."""
+
+from __future__ import annotations
+
+import pytest
+
+from ansible_collections.holdfast.platform.plugins.module_utils._logs.shards import capacity, needed
+
+
+def test_each_day_of_each_tier_has_a_shard_for_each_replica():
+    assert needed({"short": 7, "long": 30, "audit": 365, "traces": 7}, 1) == 842
+
+
+@pytest.mark.parametrize(
+    ("nodes", "zones", "limit"), [(1, 1, 1000), (3, 1, 3000), (3, 3, 2000), (4, 3, 2000), (1, 3, 1000)]
+)
+def test_the_limit_is_that_without_the_largest_zone(nodes, zones, limit):
+    assert capacity(1000, nodes, zones) == limit
