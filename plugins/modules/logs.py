@@ -53,7 +53,7 @@ options:
   state:
     description:
       - V(read) returns lines.
-      - V(verified) fails when one of O(hosts) sends none.
+      - V(verified) fails when one of O(hosts) has sent none for ten minutes, or none with O(text) if that is given.
     type: str
     choices: [read, verified]
     default: read
@@ -94,6 +94,10 @@ options:
     type: list
     elements: str
     default: []
+  timeout:
+    description: Seconds to wait for the lines of O(hosts).
+    type: int
+    default: 0
 """
 
 EXAMPLES = r"""
@@ -127,6 +131,7 @@ from ansible.module_utils.basic import AnsibleModule
 
 from ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch import client as elasticsearch
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
+from ansible_collections.holdfast.platform.plugins.module_utils._host.wait import until
 from ansible_collections.holdfast.platform.plugins.module_utils._logs import loki, reading
 
 #: Minutes in which each host has something to tell.
@@ -143,8 +148,8 @@ def lines(given: Mapping[str, Any]) -> list[str]:
 def missing(given: Mapping[str, Any]) -> list[str]:
     """Name the hosts that send nothing. Raises Failed."""
     if given["store"] == "loki":
-        return loki.silent(loki.Client(given), given["hosts"], MINUTES)
-    return reading.silent(elasticsearch.client(given), given["hosts"], MINUTES)
+        return loki.silent(loki.Client(given), given["hosts"], MINUTES, given["text"])
+    return reading.silent(elasticsearch.client(given), given["hosts"], MINUTES, given["text"])
 
 
 def main() -> None:
@@ -164,6 +169,7 @@ def main() -> None:
             "last": {"type": "int", "default": 200},
             **dict.fromkeys(("level", "service", "host", "zone", "request", "text"), text),
             "hosts": {"type": "list", "elements": "str", "default": []},
+            "timeout": {"type": "int", "default": 0},
         },
         required_if=[("store", "elasticsearch", ["user", "password"]), ("store", "loki", ["certificate", "key"])],
         supports_check_mode=True,
@@ -174,11 +180,12 @@ def main() -> None:
     try:
         if given["state"] == "read":
             module.exit_json(changed=False, lines=lines(given))
-        silent = missing(given)
+        silent = until(lambda: missing(given), given["timeout"], pause=1)
     except Failed as error:
         module.fail_json(msg=f"logs: {error}")
     if silent:
-        module.fail_json(msg=f"logs: nothing has come for {MINUTES} minutes from {', '.join(silent)}", silent=silent)
+        what = f"no line with {given['text']!r}" if given["text"] else "nothing"
+        module.fail_json(msg=f"logs: {what} has come for {MINUTES} minutes from {', '.join(silent)}", silent=silent)
     module.exit_json(changed=False, silent=[])
 
 

@@ -88,7 +88,8 @@ def lines(asked: rest.Client, given: Mapping[str, Any]) -> list[str]:
     return read(_ask(asked, "query_range", query=query(given), start=begin, limit=limit), limit)
 
 
-def silent(asked: rest.Client, hosts: Sequence[str], minutes: int) -> list[str]:
-    """Name the hosts of which no line has come for some minutes. Raises Failed."""
-    found = _ask(asked, "query", query=f'sum by (host) (count_over_time({{host=~".+"}}[{minutes}m]))')
+def silent(asked: rest.Client, hosts: Sequence[str], minutes: int, text: str = "") -> list[str]:
+    """Name the hosts of which no line, or none with this text, has come for some minutes. Raises Failed."""
+    contains = f" |= {_quoted(text)} " if text else ""
+    found = _ask(asked, "query", query=f'sum by (host) (count_over_time({{host=~".+"}}{contains}[{minutes}m]))')
     return sorted(set(hosts) - {one["metric"].get("host") for one in found})

@@ -116,11 +116,13 @@ def lines(client: Client, given: Mapping[str, Any]) -> list[str]:
     return [shown(line) for line in found[-given["last"] :]]
 
 
-def silent(client: Client, hosts: Sequence[str], minutes: int) -> list[str]:
-    """Name the hosts of which no line has come for some minutes. Raises Failed."""
+def silent(client: Client, hosts: Sequence[str], minutes: int, text: str = "") -> list[str]:
+    """Name the hosts of which no line, or none with this text, has come for some minutes. Raises Failed."""
+    wanted: list[dict[str, Any]] = [{"range": {"@timestamp": {"gte": f"now-{minutes}m"}}}]
+    wanted += [{"match_phrase": {"message": text}}] if text else []
     body = {
         "size": 0,
-        "query": {"range": {"@timestamp": {"gte": f"now-{minutes}m"}}},
+        "query": {"bool": {"filter": wanted}},
         "aggs": {"hosts": {"terms": {"field": "host", "size": MOST}}},
     }
     found = _search(client, body)

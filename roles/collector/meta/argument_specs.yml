@@ -15,19 +15,23 @@ argument_specs:
         type: str
         default: 127.0.0.1
       collector_slow:
-        description: Milliseconds from which on a request is slow. Traces of slow requests are kept, as are those of failed
-          ones.
-        type: int
+        description: Duration from which a request counts as slow, in milliseconds or with a unit such as 2s. Traces of slow
+          requests are kept, as are those of failed ones.
+        type: raw
         default: 1000
       collector_share:
         description: Percent of the other requests whose traces are kept, too.
         type: float
         default: 10.0
       collector_queue:
-        description: MiB that lines may take on this host's disk while they can't be sent. When it is full, they wait where
-          they were written.
-        type: int
+        description: Disk space for logs that cannot be sent yet, in MiB or with a unit such as 2GiB. When it is full, they
+          wait where they were written.
+        type: raw
         default: 1024
+      collector_verify_timeout:
+        description: How long `verify` waits for a test line of this host to arrive, in seconds or with a unit such as 5m.
+        type: raw
+        default: 90
       collector_elasticsearch_members:
         description: 'Members of Elasticsearch: `name` and `address` each. By default those of the site.'
         type: list
@@ -45,6 +49,6 @@ argument_specs:
         type: str
         default: ''
   verify:
-    short_description: Check that the program runs
-    description: Reads only. Takes the variables of the entry point main.
+    short_description: Check that the collector runs, sees its files and delivers
+    description: Writes one test line to the journal and changes nothing else. Takes the variables of the entry point main.
     options: {}

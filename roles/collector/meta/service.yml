@@ -18,4 +18,8 @@ reads: [logs/writer]
 metrics: {port: metrics}
 programs: [collector]
 logs: {units: [holdfast-collector.service]}
+types:
+  collector_slow: {type: duration, unit: ms}
+  collector_queue: {type: size, unit: MiB, min: 1MiB}
+  collector_verify_timeout: {type: duration, unit: s, max: 9m}      # the search covers the last ten minutes
 verbs: [main, verify]

@@ -2,6 +2,14 @@
 - name: Send what this host says, at a site that keeps it
   when: __collector_asked
   block:
+    - name: Check the paths of the log files
+      ansible.builtin.assert:
+        that: __collector_invalid | length == 0
+        fail_msg: >-
+          collector_files: cannot collect from {{ __collector_invalid | join(', ') }}. A path must be absolute, and a directory
+          outside /var/log must not contain spaces, quotes, backslashes, colons, % or $
+        quiet: true
+
     - name: Install the program
       holdfast.platform.artifact:
         names: [collector]
@@ -27,6 +35,6 @@
     - name: Run it
       holdfast.platform.member:
         service: collector
-        units: ["{{ __collector_unit }}"]
+        units: ["{{ __collector_unit }}", "{{ __collector_timer }}"]
         effects: "{{ __collector_bundle.effects | combine({__collector_unit: 'restart'} if __collector_program.programs | default([]) else {}) }}"
         bundles: [collector]

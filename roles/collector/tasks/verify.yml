@@ -1,6 +1,40 @@
 ---
-# Whether its lines arrive, the members of `logs` say.
-- name: Check the unit
-  holdfast.platform.host_health:
-    units: ["{{ __collector_unit }}"]
+- name: Check the collector, at a site that keeps logs
   when: __collector_asked
+  block:
+    - name: Choose the test line
+      ansible.builtin.set_fact:
+        __collector_marker: "delivery check {{ now().strftime('%s%f') }}"
+      run_once: true
+
+    - name: Check the unit and its log files
+      holdfast.platform.collector_health:
+        unit: "{{ __collector_unit }}"
+        files: "{{ __collector_patterns }}"
+        marker: "{{ __collector_marker }}"
+      register: __collector_health
+
+    # The next task reports the result, for each host separately.
+    - name: Wait for the test line of each host
+      holdfast.platform.logs:
+        state: verified
+        hosts: "{{ __collector_marked }}"
+        text: "{{ __collector_marker }}"
+        timeout: "{{ __collector_timeout }}"
+      module_defaults:
+        holdfast.platform.logs: "{{ __collector_search_loki if __collector_loki else __collector_search_elasticsearch }}"
+      delegate_to: "{{ (__collector_backend_hosts | select('in', __collector_marked) + __collector_backend_hosts + [inventory_hostname]) | first }}"
+      when: __collector_backend_hosts | length > 0
+      run_once: true
+      ignore_unreachable: true
+      failed_when: false
+      register: __collector_search
+
+    - name: Check log delivery
+      ansible.builtin.assert:
+        that: inventory_hostname not in __collector_search.silent | default([inventory_hostname])
+        fail_msg: >-
+          {{ 'log delivery has stalled: a test line did not arrive within ' ~ __collector_timeout ~ ' s. See journalctl -u holdfast-collector'
+          if __collector_search.silent is defined else 'cannot search the logs: ' ~ __collector_search.msg | default('no answer') }}
+        quiet: true
+      when: __collector_backend_hosts | length > 0

@@ -5,6 +5,7 @@ __collector_stored: "{{ lookup('holdfast.platform.hosts', 'logs') | length > 0 }
 __collector_loki: "{{ lookup('holdfast.platform.hosts', 'loki') | length > 0 }}"
 
 __collector_unit: holdfast-collector.service
+__collector_timer: holdfast-collector-refresh.timer
 __collector_directory: /etc/holdfast/collector
 __collector_pki: /etc/holdfast/pki/collector
 __collector_store: /var/lib/holdfast/collector
@@ -24,12 +25,23 @@ __collector_files:
     effect: none
     content: "{{ {'user': __collector_login.user, 'password': __collector_login.password} | to_json if __collector_stored else '' }}"
     when: "{{ __collector_stored }}"
+  # Read for each connection. A bind mount of the single file /etc/holdfast/ca.crt would keep the old roots after a CA rotation.
+  /etc/holdfast/collector/ca.crt: {effect: none, content: "{{ lookup('holdfast.platform.trusted_roots') }}"}
   /etc/systemd/system/holdfast-collector.service: {unit: "{{ __collector_unit }}", effect: restart}
+  /etc/systemd/system/holdfast-collector-refresh.*: {unit: "{{ __collector_timer }}", effect: restart}
+  /usr/local/lib/holdfast/collector-refresh: {mode: "0755", effect: none}
 __collector_login: "{{ lookup('holdfast.platform.credentials', [{'secret': 'logs/writer', 'user': 'holdfast-logs', 'login': {}}]) | first }}"
 
 # What the services of this host have to say, and where.
 __collector_sources: "{{ lookup('holdfast.platform.logs') }}"
 __collector_read: "{{ __collector_sources.files | combine(__collector_sources.audit, collector_files) }}"
+__collector_patterns: "{{ __collector_read | list + __collector_sources.containers }}"
+# The directory above the first wildcard of each pattern. The unit mounts /var/log anyway.
+__collector_mounts: >-
+  {{ __collector_patterns | map('regex_replace', '[*?\[{].*$', 'x') | map('dirname') | reject('match', '/var/log(/|$)') | unique | sort }}
+# Characters that systemd would interpret in these directories.
+__collector_special: '[\s:%$"''\\]'
+__collector_invalid: "{{ __collector_patterns | reject('match', '/') + __collector_mounts | select('match', '/.*' ~ __collector_special) }}"
 
 __collector_configuration:
   extensions:
@@ -54,10 +66,10 @@ __collector_logs:
   exporters: ["{{ 'loki' if __collector_loki else 'elasticsearch' }}"]
 __collector_delivery:
   fields: {host: "{{ inventory_hostname }}", zone: "{{ __collector_self.zone }}"}
-  sending_queue: {storage: file_storage, queue_size: "{{ collector_queue | int * 1048576 }}"}
+  sending_queue: {storage: file_storage, queue_size: "{{ collector_queue | holdfast.platform.typed('collector_queue') * 1048576 }}"}
 __collector_elasticsearch:
   endpoints: "{{ collector_elasticsearch_members | holdfast.platform.endpoints(__collector_port) }}"
-  ca_file: /etc/holdfast/ca.crt
+  ca_file: "{{ __collector_directory }}/ca.crt"
   credentials_file: "{{ __collector_directory }}/login.json"
   index: holdfast-logs-
   traces_index: holdfast-traces-
@@ -77,7 +89,7 @@ __collector_figures:
     key_file: "{{ __collector_pki }}/collector.key"
     client_ca_file: "{{ __collector_pki }}/ca.crt"
     client_ca_file_reload: true
-    reload_interval: 1m
+    reload_interval: 10s      # a CA rotation waits 30 s for the new certificate to be served
 __collector_limit: {check_interval: 1s, limit_mib: 100, spike_limit_mib: 20}
 __collector_otlp:
   protocols:
@@ -89,7 +101,7 @@ __collector_sampling:
   num_traces: 10000
   policies:
     - {name: failed, type: status_code, status_code: {status_codes: [ERROR]}}
-    - {name: slow, type: latency, latency: {threshold_ms: "{{ collector_slow | int }}"}}
+    - {name: slow, type: latency, latency: {threshold_ms: "{{ collector_slow | holdfast.platform.typed('collector_slow') }}"}}
     - {name: others, type: probabilistic, probabilistic: {sampling_percentage: "{{ collector_share | float }}"}}
 __collector_journal: {storage: file_storage, start_at: beginning, priority: debug, services: "{{ __collector_sources.units }}"}
 __collector_each_file:
@@ -126,3 +138,23 @@ __collector_containers:
       regex: '/(?P<namespace>[^/_]+)_(?P<pod>[^/_]+)_[^/]+/(?P<service>[^/]+)/[^/]+$'
     - {type: remove, field: 'attributes["log.file.path"]'}
     - "{{ __collector_each_file.operators | first }}"
+
+# The delivery check of `verify`. A host of the log backend runs the search, because other hosts must not get the password to read logs.
+__collector_timeout: "{{ collector_verify_timeout | holdfast.platform.typed('collector_verify_timeout') }}"
+__collector_backend_hosts: "{{ groups['loki' if __collector_loki else 'logs'] | default([]) }}"
+__collector_marked: >-
+  {{ ansible_play_hosts | map('extract', hostvars) | selectattr('__collector_health.problems', 'defined')
+  | rejectattr('__collector_health.problems') | map(attribute='inventory_hostname') }}
+__collector_keeper: "{{ lookup('holdfast.platform.credentials', [{'secret': 'logs/keeper', 'user': 'holdfast-logs-keeper', 'login': {}}]) | first }}"
+__collector_search_elasticsearch:
+  members: "{{ dict(collector_elasticsearch_members | map(attribute='name') | zip(__collector_elasticsearch.endpoints)) }}"
+  ca: /etc/holdfast/ca.crt
+  user: "{{ __collector_keeper.user }}"
+  password: "{{ __collector_keeper.password }}"
+__collector_search_loki:
+  store: loki
+  members: "{{ dict(collector_loki_members | map(attribute='name') | zip(__collector_to_loki.endpoints)) }}"
+  ca: "{{ __collector_to_loki.ca_file }}"
+  certificate: "{{ __collector_to_loki.certificate_file }}"
+  key: "{{ __collector_to_loki.key_file }}"
+  tenant: "{{ collector_loki_tenant }}"

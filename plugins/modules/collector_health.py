@@ -1,0 +1,92 @@
+#!/usr/bin/python
+# Copyright: (c) 2026, Holdfast contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+from __future__ import annotations
+
+DOCUMENTATION = r"""
+module: collector_health
+short_description: Check that a host's log collector runs and sees its files
+version_added: 0.1.0
+author:
+  - Holdfast founders (@holdfast)
+description:
+  - Fails if the collector is not running, or if its sandbox hides a declared log file or directory.
+  - Warns of a declared directory that does not exist.
+  - Writes O(marker) to the journal, so that M(holdfast.platform.logs) can check that it is delivered.
+attributes:
+  check_mode:
+    support: full
+    description: It changes nothing, and also writes the marker.
+  diff_mode:
+    support: none
+    description: It changes nothing.
+options:
+  unit:
+    description: The collector's systemd unit.
+    type: str
+    required: true
+  files:
+    description: Patterns of the log files that the collector should read.
+    type: list
+    elements: str
+    default: []
+  marker:
+    description: The line to write to the journal.
+    type: str
+    required: true
+"""
+
+EXAMPLES = r"""
+- name: Check the collector
+  holdfast.platform.collector_health:
+    unit: holdfast-collector.service
+    files: [/var/log/shop/*.log]
+    marker: delivery check 1766712000
+"""
+
+RETURN = r"""
+problems:
+  description: What is wrong.
+  type: list
+  elements: str
+  returned: always
+"""
+
+import syslog
+from pathlib import Path
+
+from ansible.module_utils.basic import AnsibleModule
+
+from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed, run
+from ansible_collections.holdfast.platform.plugins.module_utils._logs import sandbox
+
+
+def main() -> None:
+    module = AnsibleModule(
+        argument_spec={
+            "unit": {"type": "str", "required": True},
+            "files": {"type": "list", "elements": "str", "default": []},
+            "marker": {"type": "str", "required": True},
+        },
+        supports_check_mode=True,
+    )
+    unit, patterns = module.params["unit"], module.params["files"]
+    for pattern in patterns:
+        if not Path(sandbox.directory(pattern)).is_dir():
+            module.warn(f"{pattern}: no logs are collected yet, because {sandbox.directory(pattern)} does not exist")
+    try:
+        pid = run(["systemctl", "show", "--property=MainPID", "--value", "--", unit]).out.strip()
+        problems = [f"{unit} is not running"] if pid == "0" else sandbox.hidden(patterns, pid)
+    except Failed as error:
+        problems = [str(error)]
+    if problems:
+        module.fail_json(msg="; ".join(problems), problems=problems)
+    syslog.openlog("holdfast-verify")
+    syslog.syslog(syslog.LOG_INFO, module.params["marker"])
+    module.exit_json(changed=False, problems=[])
+
+
+if __name__ == "__main__":
+    main()
