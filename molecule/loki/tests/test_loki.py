@@ -7,8 +7,12 @@ from __future__ import annotations
 
 import secrets
 from functools import partial
+from urllib.parse import urlencode
+
+import pytest
 
 from molecule.loki.conftest import Lines
+from tests.lab.machine import LabError
 from tests.runs import good
 from tests.waiting import eventually
 
@@ -43,3 +47,8 @@ def test_nobody_reads_without_a_certificate(said: Lines) -> None:
     address = f"{said.lab.address(said.members[0])}:3100"
     ask = f"(echo 'GET /ready HTTP/1.0'; echo; sleep 1) | openssl s_client -quiet -connect {address} 2>&1"
     assert "certificate required" in said.lab.run(said.members[0], ask, check=False)
+
+
+def test_no_host_can_delete_logs(said: Lines) -> None:
+    with pytest.raises(LabError, match="403"):
+        said.write(said.members[0], "/loki/api/v1/delete?" + urlencode({"query": '{host="none"}', "start": 1700000000}))

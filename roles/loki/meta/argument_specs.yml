@@ -18,8 +18,8 @@ argument_specs:
         type: dict
         default: {}
       loki_keep:
-        description: 'Days for which lines are kept: `short` those for debugging, `long` all others, `audit` who logged in
-          and what they did as root.'
+        description: 'Retention by tier, in days or with a unit such as 12w: `short` is debug logs, `audit` logins and sudo,
+          `long` all other logs. A tier that is left out keeps its default.'
         type: dict
         default:
           short: 7
@@ -29,7 +29,21 @@ argument_specs:
         description: Further settings, as Loki writes them.
         type: dict
         default: {}
+      loki_remove_member:
+        description: Member that `remove` takes out of the ring, dead or alive. `make remove HOST=x` sets it.
+        type: str
+        default: remove_host | default('')
+      loki_remove_timeout:
+        description: How long a running member may take to flush its logs to the storage, in seconds or with a unit such as
+          30m.
+        type: raw
+        default: 600
   verify:
     short_description: Check that lines of all hosts arrive
     description: Reads only. Takes the variables of the entry point main.
+    options: {}
+  remove:
+    short_description: Take a member out of the ring
+    description: Takes the variables of the entry point main. A running member flushes its logs first. A dead one may be gone
+      from the inventory.
     options: {}

@@ -16,4 +16,7 @@ certificates:
   loki: {owner: loki, usage: [server, client], names: [loki], ports: [http, grpc, gossip]}
 metrics: {port: http}
 probe: {port: http, path: /ready}
-verbs: [main, verify]
+types:
+  loki_keep: {type: map, values: {type: duration, unit: d}}
+  loki_remove_timeout: {type: duration, unit: s, min: 1s}
+verbs: [main, verify, remove]

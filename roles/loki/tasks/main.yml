@@ -26,12 +26,24 @@
     validate: [[/usr/bin/loki, -config.file=/etc/loki/config.yml, -verify-config]]
   register: __loki_bundle
 
-- name: Run the member
-  holdfast.platform.member:
+- name: Probe Loki
+  holdfast.platform.host_health:
+    urls: ["{{ __loki_ready | combine({'says': 'Loki is not ready'}) }}"]
+  failed_when: false
+  register: __loki_probe
+
+# New and broken members come first: the guard lets no other member restart while one is down.
+- name: Start the members that are down
+  holdfast.platform.member: &member
     service: loki
     units: ["{{ __loki_unit }}"]
     effects: "{{ __loki_bundle.effects }}"
     bundles: [loki]
     ready: "{{ __loki_ready }}"
-    guard: "{{ lookup('holdfast.platform.guard', 'loki', lock=false) }}"
+    guard: "{{ __loki_guard }}"
+  when: __loki_probe.problems | length > 0
+
+- name: Update the running members one at a time
+  holdfast.platform.member: *member
+  when: __loki_probe.problems | length == 0
   throttle: 1

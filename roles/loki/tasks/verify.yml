@@ -8,9 +8,14 @@
   holdfast.platform.logs:
     state: verified
     store: loki
-    members: "{{ dict(loki_members | map(attribute='name') | zip(loki_members | holdfast.platform.endpoints(loki_port))) }}"
-    ca: "{{ __loki_ready.ca }}"
-    certificate: "{{ __loki_ready.certificate }}"
-    key: "{{ __loki_ready.key }}"
     hosts: "{{ lookup('holdfast.platform.hosts', 'site') | map(attribute='name') }}"
+  module_defaults:
+    holdfast.platform.logs: "{{ __loki_access }}"
+  run_once: true
+
+- name: Check that the ring lists no dead member
+  holdfast.platform.loki_member:
+    state: verified
+  module_defaults:
+    holdfast.platform.loki_member: "{{ __loki_access }}"
   run_once: true

@@ -7,6 +7,13 @@ __loki_ready:
   ca: "{{ __loki_pki }}/ca.crt"
   certificate: "{{ __loki_pki }}/loki.crt"
   key: "{{ __loki_pki }}/loki.key"
+__loki_guard: "{{ lookup('holdfast.platform.guard', 'loki', lock=false) }}"
+__loki_access:
+  members: "{{ dict(loki_members | map(attribute='name') | zip(loki_members | holdfast.platform.endpoints(loki_port))) }}"
+  ca: "{{ __loki_pki }}/ca.crt"
+  certificate: "{{ __loki_pki }}/loki.crt"
+  key: "{{ __loki_pki }}/loki.key"
+__loki_keep: "{{ loki_keep | holdfast.platform.typed('loki_keep') }}"
 
 __loki_files:
   /etc/loki/config.yml: {group: loki, mode: "0640", content: "{{ __loki_configuration | combine(loki_settings, recursive=true) | to_nice_yaml(indent=2) }}"}
@@ -48,7 +55,10 @@ __loki_configuration:
       instance_availability_zone: "{{ __loki_self.zone }}"
       zone_awareness_enabled: "{{ __loki_zones | length > 2 }}"
   memberlist: "{{ __loki_gossip | combine(__loki_client_tls) }}"
-  ingester: {lifecycler: {min_ready_duration: 3s}}      # the next member's turn comes when this one is ready
+  ingester:
+    lifecycler:
+      min_ready_duration: 3s      # the next member's turn comes when this one is ready
+      readiness_check_ring_health: false      # otherwise no member becomes ready while the ring lists a dead one
   ingester_client: {grpc_client_config: "{{ __loki_client_tls }}"}
   frontend: {grpc_client_config: "{{ __loki_client_tls }}"}
   frontend_worker: {grpc_client_config: "{{ __loki_client_tls }}"}
@@ -59,10 +69,11 @@ __loki_configuration:
   # One member at a time does it for all.
   compactor: {working_directory: /var/lib/loki/compactor, retention_enabled: true, delete_request_store: "{{ __loki_store }}"}
   limits_config:
-    retention_period: "{{ loki_keep.long * 24 }}h"
+    deletion_mode: disabled      # every host has a client certificate, and could delete all logs through the API
+    retention_period: "{{ __loki_keep.long * 24 }}h"
     retention_stream:
-      - {selector: '{tier="short"}', priority: 1, period: "{{ loki_keep.short * 24 }}h"}
-      - {selector: '{tier="audit"}', priority: 1, period: "{{ loki_keep.audit * 24 }}h"}
+      - {selector: '{tier="short"}', priority: 1, period: "{{ __loki_keep.short * 24 }}h"}
+      - {selector: '{tier="audit"}', priority: 1, period: "{{ __loki_keep.audit * 24 }}h"}
     # What waited on hosts comes late, and fast.
     reject_old_samples: false
     ingestion_rate_mb: 64

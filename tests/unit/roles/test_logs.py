@@ -1,0 +1,40 @@
+# Copyright: (c) 2026, Holdfast contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The configuration of Loki and of the collector, as the roles render it."""
+
+from __future__ import annotations
+
+from pathlib import Path
+
+import pytest
+
+from tests.roles import shown, site
+
+pytestmark = pytest.mark.ansible
+
+
+def test_loki_keeps_what_is_declared_and_lets_nobody_delete(tmp_path: Path) -> None:
+    given = {"loki_storage": {"s3": {"bucketnames": "logs"}}, "loki_keep": {"long": "12w", "short": "3"}}
+    made = shown(tmp_path, "loki", site("loki"), {"all": "{{ __loki_configuration }}"}, **given)["all"]
+    limits = made["limits_config"]
+    assert limits["retention_period"] == "2016h"
+    assert [stream["period"] for stream in limits["retention_stream"]] == ["72h", "8760h"]
+    assert limits["deletion_mode"] == "disabled"
+    assert made["ingester"]["lifecycler"]["readiness_check_ring_health"] is False
+
+
+def test_the_collector_takes_units_and_finds_paths_that_would_break_its_unit(tmp_path: Path) -> None:
+    invalid = ["shop.log", "/srv/100%", "/srv/a b", "/srv/a:b", "/srv/a\\b", "/srv/it's"]
+    files = ["/var/log/a:b/*.log", "/var/logs/shop/v*/x.log", invalid[0], *(f"{one}/*.log" for one in invalid[1:])]
+    given = {"collector_files": dict.fromkeys(files, "shop"), "collector_queue": "2GiB", "collector_slow": "1.5s"}
+    shows = {
+        "invalid": "{{ __collector_invalid }}",
+        "mounts": "{{ __collector_mounts }}",
+        "queue": "{{ __collector_delivery.sending_queue.queue_size }}",
+        "slow": "{{ __collector_sampling.policies[1].latency.threshold_ms }}",
+    }
+    made = shown(tmp_path, "collector", site("loki"), shows, **given)
+    assert made["invalid"] == invalid
+    assert [one for one in made["mounts"] if one.startswith("/var")] == ["/var/logs/shop"]
+    assert (made["queue"], made["slow"]) == (2 << 30, 1500)
