@@ -8,6 +8,7 @@ ports:
   grpc: {number: 16685, closed: true}      # on the host itself only
 flows:
   - {from: [nginx, kong], to: web}
+  - {from: jaeger, to: web}      # the guard probes the other members before a restart
 certificates:
   jaeger: {owner: jaeger, usage: [server, client], names: [jaeger], ports: [web]}
 connects: {elasticsearch: http}

@@ -25,10 +25,24 @@
     validate: [[/usr/local/bin/jaeger, validate, "--config={{ __jaeger_directory }}/jaeger.json"]]
   register: __jaeger_bundle
 
-- name: Run it
-  holdfast.platform.member:
+- name: Probe Jaeger
+  holdfast.platform.host_health:
+    urls: ["{{ __jaeger_ready | combine({'says': 'Jaeger is not ready'}) }}"]
+  failed_when: false
+  register: __jaeger_probe
+
+# New and broken members come first: the guard lets no other member restart while one is down.
+- name: Start the members that are down
+  holdfast.platform.member: &member
     service: jaeger
     units: ["{{ __jaeger_unit }}"]
     effects: "{{ __jaeger_bundle.effects | combine({__jaeger_unit: 'restart'} if __jaeger_program.programs | default([]) else {}) }}"
     bundles: [jaeger]
     ready: "{{ __jaeger_ready }}"
+    guard: "{{ __jaeger_guard }}"
+  when: __jaeger_probe.problems | length > 0
+
+- name: Update the running members one at a time
+  holdfast.platform.member: *member
+  when: __jaeger_probe.problems | length == 0
+  throttle: 1

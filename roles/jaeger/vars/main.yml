@@ -9,6 +9,7 @@ __jaeger_ready:
   ca: "{{ __jaeger_pki }}/ca.crt"
   certificate: "{{ __jaeger_pki }}/jaeger.crt"
   key: "{{ __jaeger_pki }}/jaeger.key"
+__jaeger_guard: "{{ lookup('holdfast.platform.guard', 'jaeger', lock=false) }}"
 
 __jaeger_login: "{{ lookup('holdfast.platform.credentials', [{'secret': 'logs/reader', 'user': 'holdfast-logs-reader', 'login': {}}]) | first }}"
 __jaeger_files:
