@@ -5,14 +5,16 @@
 
 from __future__ import annotations
 
+import json
 import shlex
+from subprocess import CompletedProcess
 from typing import Any
 
 import pytest
 
 from molecule.nginx.conftest import edge  # noqa: F401 - the proxy, as clients see it
 from tests.chaos.services.elasticsearch import Elasticsearch
-from tests.integration.conftest import RunningLab
+from tests.integration.conftest import ROOT, RunningLab
 from tests.waiting import eventually
 
 
@@ -23,6 +25,10 @@ class Logs(Elasticsearch):
     def hosts(self) -> list[str]:
         """All hosts of the site."""
         return self.lab.group("collector")
+
+    def run(self, playbook: str, *options: str, **variables: object) -> CompletedProcess[str]:
+        """Run one of the collection's playbooks with extra variables."""
+        return self.lab.play(ROOT / f"playbooks/{playbook}.yml", *options, "-e", json.dumps(variables))
 
     def say(self, host: str, text: str, *options: str) -> None:
         """Write a line into a host's journal."""

@@ -1,5 +1,5 @@
 ---
-# What all hosts say, in Elasticsearch. Its site is inventories/elasticsearch.
+# What all hosts say, in Elasticsearch. Its site is inventories/logs.
 scenario:
   name: logs
   test_sequence:
@@ -15,6 +15,6 @@ ansible:
   executor:
     args:
       ansible_playbook:
-        - --inventory=${MOLECULE_PROJECT_DIRECTORY}/inventories/elasticsearch
+        - --inventory=${MOLECULE_PROJECT_DIRECTORY}/inventories/logs
   env:
-    HOLDFAST_SITE: elasticsearch
+    HOLDFAST_SITE: logs

@@ -1,0 +1,3 @@
+---
+# Few requests, and all of them count.
+collector_share: 100

@@ -1,0 +1,26 @@
+---
+# A lab for logs and traces: Elasticsearch in three zones, and two Jaegers, one of them beside nginx. docs/site.md explains the file.
+plugin: holdfast.platform.site
+name: logs
+domain: logs.internal
+lab: true
+backups: false
+network: 10.76.0.0/16
+admin: [10.76.1.1, 10.76.2.1, 10.76.3.1]      # the gateways of the zones: this machine
+zones:
+  a: {cidr: 10.76.1.0/24}
+  b: {cidr: 10.76.2.0/24}
+  c: {cidr: 10.76.3.0/24}
+pools:
+  data:
+    tier: data
+    services: [etcd, elasticsearch, logs]
+    generate: {zones: [a, b], per_zone: 1, first: 11}           # data-a1 is 10.76.1.11
+  traces:
+    tier: data
+    services: [etcd, elasticsearch, logs, jaeger]
+    generate: {zones: [c], per_zone: 1, first: 11}              # traces-c1 is 10.76.3.11
+  app:
+    tier: app
+    services: [nginx, jaeger]
+    generate: {zones: [c], per_zone: 1, first: 101}             # app-c1 is 10.76.3.101

@@ -1,0 +1,51 @@
+# Copyright: (c) 2026, Holdfast contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Every declared log file is either collected or named by `verify`."""
+
+from __future__ import annotations
+
+import secrets
+
+from molecule.logs.conftest import Logs
+from tests.runs import good
+
+#: Directories by the service name that their logs get.
+DIRECTORIES = {
+    "plain": "/var/log/plain",
+    "similar": "/var/logs/similar",
+    "later": "/srv/later/log",
+    "replaced": "/srv/replaced/log",
+    "linked": "/var/log/linked",
+    "missing": "/srv/missing",
+}
+BEFORE = """
+mkdir -p /var/log/plain /var/logs/similar /srv/replaced/log /srv/disk2/linked
+ln -sfn /srv/disk2/linked /var/log/linked
+"""
+AFTER = "mv /srv/replaced /srv/disk2/old; mkdir -p /srv/replaced/log /srv/later/log"
+CLEAN = "rm -rf /var/log/plain /var/log/linked /var/logs /srv/later /srv/replaced /srv/disk2"
+
+
+def test_files_are_collected_or_reported(logs: Logs) -> None:
+    host, mark = logs.hosts[0], secrets.token_hex(6)
+    only = ("--tags", "collector", "--limit", host)
+    files = {f"{directory}/*.log": name for name, directory in DIRECTORIES.items()}
+    logs.lab.run(host, BEFORE)
+    try:
+        good(logs.run("site", *only, collector_files=files))
+        logs.lab.run(host, AFTER)
+        for name in DIRECTORIES.keys() - {"missing"}:
+            logs.lab.run(host, f"echo mark {mark} {name} > {DIRECTORIES[name]}/app.log")
+        for name in ("plain", "similar", "later", "replaced"):
+            assert logs.line(f"mark {mark} {name}", 100)["service"] == name
+        done = logs.run("verify", *only, collector_files=files)
+        said = " ".join((done.stdout + done.stderr).split())
+        assert done.returncode
+        assert [name for name, place in DIRECTORIES.items() if f"cannot see {place}" in said] == ["linked"], said
+        assert "a symbolic link leads to /srv/disk2/linked" in said
+        assert "/srv/missing does not exist" in said
+        assert logs.found(f"mark {mark} linked") == []
+    finally:
+        logs.lab.run(host, CLEAN)
+        good(logs.run("site", *only))
