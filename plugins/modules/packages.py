@@ -38,6 +38,18 @@ options:
         that. A bundle owns them afterwards, if anything does.
     type: dict
     default: {}
+  pins:
+    description:
+      - By package, the only version (V(8.19.4)) or series (V(8.19)) that apt may choose from now on. An empty value
+        removes the pin.
+      - A pin never changes an installed package, and a version in O(names) overrides it.
+    type: dict
+    default: {}
+  defer:
+    description:
+      - Install nothing, and return RV(missing) and RV(versions). For roles that choose a version before they install.
+    type: bool
+    default: false
   users:
     description:
       - System users that have to be there, each with a group of its name. For programs that come without a package,
@@ -126,6 +138,15 @@ installed:
   type: list
   elements: str
   returned: always
+missing:
+  description: The packages that are not installed.
+  type: list
+  elements: str
+  returned: with O(defer=true)
+versions:
+  description: The version of each package that the host has.
+  type: dict
+  returned: with O(defer=true)
 users:
   description: The users that were made.
   type: list
@@ -151,6 +172,8 @@ def main() -> None:
         argument_spec={
             "names": {"type": "list", "elements": "str", "required": True},
             "before": {"type": "dict", "default": {}},
+            "pins": {"type": "dict", "default": {}},
+            "defer": {"type": "bool", "default": False},
             "users": {"type": "list", "elements": "str", "default": []},
             "data": {
                 "type": "dict",
@@ -194,6 +217,10 @@ def main() -> None:
         if not module.check_mode:
             packages.allow_services()  # a run that was killed while it installed may have forbidden them
             packages.put_back(module.params["before"])
+        pinned = packages.pin(module.params["pins"], check=module.check_mode)
+        if module.params["defer"]:
+            versions = packages.read_versions(module.params["names"])
+            module.exit_json(changed=bool(pinned), installed=[], users=[], data=data, missing=wanted, versions=versions)
         # Before the packages: a vendor's own script takes those that are there.
         users = packages.add_users(module.params["users"], check=module.check_mode)
         installed: list[str] = []
@@ -204,10 +231,10 @@ def main() -> None:
         module.fail_json(msg=str(error))
     result = {"installed": installed, "users": users, "data": data}
     # What a host has to be can change without a file that tells.
-    if not (wanted or users or module.check_mode or module.params["requires"]):
+    if not (wanted or users or module.check_mode or module.params["requires"] or module.params["pins"]):
         files = [module.params["data"]["files"]] if module.params["data"] else []
         settled.leave(module.params["mark"], result, [*settled.ACCOUNTS, *packages.RESTS_ON], files)
-    module.exit_json(changed=bool(wanted or users), **result)
+    module.exit_json(changed=bool(wanted or users or pinned), **result)
 
 
 if __name__ == "__main__":

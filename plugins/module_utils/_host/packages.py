@@ -13,6 +13,7 @@ import tempfile
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from pathlib import Path
 
+from ansible_collections.holdfast.platform.plugins.module_utils._host import durable
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Done, Failed, run
 from ansible_collections.holdfast.platform.plugins.module_utils._host.wait import REAL, Clock
 
@@ -103,6 +104,47 @@ def read_missing(names: list[str]) -> list[str]:
     plain = [name.partition("=")[0] for name in names]
     done = run(["dpkg-query", "-W", "-f", "${db:Status-Abbrev} ${Package}\n", *plain], check=False)
     return missing(names, done.out)
+
+
+def read_versions(names: Sequence[str]) -> dict[str, str]:
+    """Return the version of each package that is installed, or that an interrupted run has unpacked."""
+    plain = [name.partition("=")[0] for name in names]
+    done = run(["dpkg-query", "-W", "-f", "${db:Status-Status} ${Package} ${Version}\n", *plain], check=False)
+    rows = [line.split() for line in done.out.splitlines()]
+    return {row[1]: row[2] for row in rows if row[0] not in ("not-installed", "config-files")}
+
+
+def preferences(name: str, version: str) -> str:
+    """Return the apt_preferences(5) that allow only one version of a package, or one series such as 8.19.
+
+    The priority is below 1000, so apt never downgrades. Raises Failed for anything but numbers and dots.
+    """
+    if not re.fullmatch(r"[0-9]+(\.[0-9]+)*", version):
+        raise Failed(f"pins.{name}: {version!r} is not a version; write it like 8.19 or 8.19.4")
+    series = version.replace(".", "[.]")
+    return (
+        "# Managed by Holdfast.\n"
+        f"Package: {name}\nPin: version /^([0-9]+:)?{series}([^0-9]|$)/\nPin-Priority: 990\n\n"
+        f"Package: {name}\nPin: version *\nPin-Priority: -1\n"
+    )
+
+
+def pin(pins: Mapping[str, str], *, check: bool) -> list[str]:
+    """Write each package's pin, or remove it if its version is empty. Returns the packages whose pin changed."""
+    changed = []
+    for name, version in pins.items():
+        file = SOURCES / "preferences.d" / f"holdfast-{name}.pref"
+        wanted = preferences(name, str(version)) if version else ""
+        if wanted == (file.read_text(encoding="utf-8") if file.exists() else ""):
+            continue
+        changed.append(name)
+        if check:
+            continue
+        if wanted:
+            durable.write(file, wanted, 0o644)
+        else:
+            file.unlink()
+    return changed
 
 
 @contextlib.contextmanager

@@ -9,6 +9,7 @@ import contextlib
 import fcntl
 import os
 import shutil
+import subprocess
 from pathlib import Path
 
 import pytest
@@ -230,3 +231,27 @@ def test_an_archive_that_the_lists_do_not_know(
 
 def test_check_mode_names_the_users_that_are_missing() -> None:
     assert packages.add_users(["root", "no-such-user"], check=True) == ["no-such-user"]
+
+
+@pytest.mark.skipif(not shutil.which("apt-cache"), reason="apt-cache is not installed")
+@pytest.mark.parametrize(
+    ("pin", "candidate"),
+    [("", "9.1.0"), ("8", "8.19.21"), ("8.1", "8.1.3"), ("8.19.2", "8.19.2"), ("7", "(none)")],
+)
+def test_apt_obeys_a_pin(tmp_path: Path, monkeypatch: pytest.MonkeyPatch, pin: str, candidate: str) -> None:
+    monkeypatch.setattr(packages, "SOURCES", tmp_path / "etc/apt")
+    for directory in ("etc/apt/preferences.d", "var/lib/apt/lists", "var/cache/apt"):
+        (tmp_path / directory).mkdir(parents=True)
+    versions = ("8.1.3", "8.19.2", "8.19.21", "9.1.0")
+    (tmp_path / "Packages").write_text("".join(f"Package: db\nVersion: {v}\nArchitecture: all\n\n" for v in versions))
+    assert packages.pin({"db": "6"}, check=False) == ["db"]
+    changes = [packages.pin({"db": pin}, check=check) for check in (True, False, False)]
+    assert changes == [["db"], ["db"], []]
+    options = [f"-oDir={tmp_path}", "-oDir::State::status=/dev/null", "--with-source", str(tmp_path / "Packages")]
+    policy = subprocess.run(["apt-cache", *options, "policy", "db"], capture_output=True, text=True, check=True)
+    assert f"Candidate: {candidate}\n" in policy.stdout
+
+
+def test_a_pin_is_a_version() -> None:
+    with pytest.raises(Failed, match="is not a version"):
+        packages.preferences("db", "8.*\nPin-Priority: 1001")
