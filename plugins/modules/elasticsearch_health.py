@@ -14,13 +14,14 @@ author:
 description:
   - Asks every member, lets each store a document and another one find it, and fails with all that is wrong.
   - The documents are in an index of its own, C(holdfast-verify), one for each member. Nothing else changes.
+  - Warns if the other zones lack the disk space to rebuild the shards of a failed zone.
 extends_documentation_fragment:
   - holdfast.platform.elasticsearch
 options:
   becomes:
     description:
       - The version that the members are upgraded to. Then it fails, too, when there are indices which that version
-        can't read, and not because members have different versions.
+        can't read, and not because members have different versions or replicas wait for a newer member.
     type: str
     default: ''
   patience:
@@ -57,8 +58,8 @@ from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
 
+from ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch import capacity, health
 from ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch import client as elasticsearch
-from ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch import health
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
 from ansible_collections.holdfast.platform.plugins.module_utils._host.wait import until
 
@@ -71,7 +72,7 @@ def look(client: elasticsearch.Client, becomes: str, *, check: bool) -> list[str
         problems = health.judge(views)
         if serving := elasticsearch.serving(views):
             problems += health.problems(client, serving[0], becomes)
-            problems += [] if check else health.probe(client, serving)
+            problems += [] if check else health.probe(client, serving, replicated=not becomes)
     except Failed as error:
         problems.append(str(error))
     return problems
@@ -91,6 +92,11 @@ def main() -> None:
     problems = until(lambda: look(client, given["becomes"], check=module.check_mode), given["patience"], 1)
     if problems:
         module.fail_json(msg=f"Elasticsearch: {'; '.join(problems)}", problems=problems)
+    try:
+        for warning in capacity.warnings(client, next(iter(client.members))):
+            module.warn(f"Elasticsearch: {warning}")
+    except Failed as error:
+        module.warn(f"Elasticsearch: disk space was not checked: {error}")
     module.exit_json(changed=False, problems=[])
 
 

@@ -5,6 +5,8 @@
 
 It may when every shard that it holds has a copy elsewhere, and no copy is on its way. While it is away no lost copy is
 made anew: the others would copy all that it holds, for a restart of a minute.
+
+An index that is configured without replicas does not count. It is unavailable while its member restarts.
 """
 
 from __future__ import annotations
@@ -101,7 +103,9 @@ class State:
             return [*found, self.error]
         copies = self.copies()
         moving = {shard.index for shard in self.shards if shard.state in ("INITIALIZING", "RELOCATING")}
-        alone = {
+        # A replica is listed even while it is unassigned.
+        replicated = {shard.index for shard in self.shards if not shard.primary}
+        alone = replicated & {
             shard.index
             for shard in self.shards
             if shard.member == name and shard.works and copies[shard.index, shard.number] == 1

@@ -67,6 +67,21 @@ def hindrance(client: Client, member: str) -> str:
     return refusals(explained, but=("same_shard",))  # the members that have one already
 
 
+def awaits_upgrade(explained: Mapping[str, Any]) -> bool:
+    """Whether a member could take a replica if it were not older than the primary's member."""
+    return any(
+        {decider["decider"] for decider in node.get("deciders", ()) if decider["decision"] == "NO"} == {"node_version"}
+        for node in explained.get("node_allocation_decisions", ())
+    )
+
+
+def _needs_upgrade(client: Client, member: str, shard: Mapping[str, Any]) -> bool:
+    if shard["prirep"] == "p" or shard["state"] != "UNASSIGNED":
+        return False
+    body = {"index": shard["index"], "shard": int(shard["shard"]), "primary": False}
+    return awaits_upgrade(client.ask(member, "/_cluster/allocation/explain", method="POST", body=body, seconds=ALL))
+
+
 def versions(nodes: Mapping[str, Any]) -> list[str]:
     """Say which versions the members have when there are several. nodes: as `_nodes` lists them."""
     found = sorted({str(node["version"]) for node in nodes["nodes"].values()})
@@ -86,7 +101,9 @@ def narrowed(settings: Mapping[str, Any]) -> list[str]:
 
 def problems(client: Client, member: str, becomes: str = "") -> list[str]:
     """Say what is the same for all, as one member knows it. becomes: the version of an upgrade. Raises Failed."""
-    shards = client.ask(member, "/_cat/shards?format=json&h=index,prirep,state", seconds=ALL)
+    shards = client.ask(member, "/_cat/shards?format=json&h=index,shard,prirep,state", seconds=ALL)
+    if becomes:  # the upgrade is the repair for these replicas
+        shards = [shard for shard in shards if not _needs_upgrade(client, member, shard)]
     settings = client.ask(member, "/_cluster/settings?flat_settings=true")
     found = unassigned(shards)
     if found and (why := hindrance(client, member)):
@@ -100,12 +117,15 @@ def problems(client: Client, member: str, becomes: str = "") -> list[str]:
     return found
 
 
-def probe(client: Client, members: Sequence[str]) -> list[str]:
-    """Let each member store a document, and another one find it; what went wrong."""
+def probe(client: Client, members: Sequence[str], *, replicated: bool = True) -> list[str]:
+    """Let each member store a document, and another one find it; what went wrong.
+
+    replicated: whether a replica has to store the document too.
+    """
     found = []
     for writer, reader in zip(members, [*members[1:], members[0]]):
         text = f"{time.time():.6f}"
-        copies = min(2, len(members))
+        copies = min(2, len(members)) if replicated else 1
         store = f"{path(INDEX, '_doc', writer)}?refresh=true&wait_for_active_shards={copies}&timeout=20s"
         try:
             client.ask(writer, store, method="PUT", body={"written": text}, seconds=ALL)

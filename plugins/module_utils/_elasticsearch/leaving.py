@@ -128,6 +128,8 @@ def leave(client: Client, name: str, known: Sequence[str], seconds: float, *, ch
         raise Failed(f"{name} is no member. Known are {', '.join(sorted({*known, *found.roles}))}")
     # What would keep it from stopping in the end.
     why = [found.obstacle(name), *(State(views(client)).reasons(name) if there and name in known else ())]
+    if there and EXCLUDED in read(client, "/_cluster/settings?flat_settings=true")["transient"]:
+        why.append(f"the transient setting {EXCLUDED} would keep its shards from moving: clear it")
     if any(why):
         raise Failed(f"{name} can't leave: {'; '.join(filter(None, why))}")
     vote = found.identities.get(name, silent)

@@ -10,8 +10,10 @@ from typing import Any
 
 from ansible_collections.holdfast.platform.plugins.module_utils._host.version import parse
 
-#: The last minor version of a major one, the only one that can become the next (elastic.co, "Plan your upgrade").
+#: The last minor version of each major one: the only one that can be upgraded to the next major version.
 LAST: Mapping[int, int] = {6: 8, 7: 17, 8: 19}
+#: Releases that are older than that last minor version, each with the series to upgrade from instead.
+EARLY: Mapping[tuple[int, int], tuple[int, int]] = {(9, 0): (8, 18)}
 #: The number that an index has of the version that made it, for each major version.
 _MAJOR = 1_000_000
 
@@ -23,12 +25,25 @@ def refusal(before: str, after: str) -> str:
         return f"Elasticsearch has {before}, and never goes back to {after}"
     if new[0] == old[0]:
         return ""
-    if new[0] != old[0] + 1:
-        return f"Elasticsearch goes one major version at a time, not from {before} to {after}"
     if old[0] not in LAST:
         return f"which minor version of Elasticsearch {old[0]} can become {after} is known to a newer Holdfast"
-    if old[1] < LAST[old[0]]:
-        return f"Elasticsearch {before} can't become {after}: bring it to {old[0]}.{LAST[old[0]]} first"
+    if EARLY.get(new[:2]) == old[:2]:
+        return ""
+    # The last minor version of this major one, or else of the next.
+    major = old[0] if old[1] < LAST[old[0]] else old[0] + 1
+    if major < new[0]:
+        early = EARLY.get(new[:2], (0, 0))
+        minor = early[1] if early[0] == major else LAST.get(major)
+        step = str(major) if minor is None else f"{major}.{minor}"
+        return (
+            f"Elasticsearch {before} cannot be upgraded directly to {after}: "
+            f'upgrade to {step} first, with elasticsearch_version: "{step}"'
+        )
+    if new[:2] in EARLY:
+        return (
+            f"Elasticsearch {before} cannot be upgraded to {after}, which was released before it: "
+            f"upgrade to {new[0]}.{new[1] + 1} or later"
+        )
     return ""
 
 

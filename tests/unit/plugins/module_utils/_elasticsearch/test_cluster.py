@@ -5,11 +5,12 @@
 
 from __future__ import annotations
 
+from types import SimpleNamespace
 from typing import Any
 
 import pytest
 
-from ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch import client, founding, health
+from ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch import capacity, client, founding, health
 from ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch.client import View
 from ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch.guard import Shard, State, read_shards
 from ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch.plan import (
@@ -128,6 +129,46 @@ def test_why_a_copy_is_not_made() -> None:
     assert health.refusals({}) == ""
 
 
+@pytest.mark.parametrize(
+    ("refusing", "problems"),
+    [(["node_version"], 0), (["node_version", "disk_threshold"], 2), (["disk_threshold"], 2)],
+)
+def test_an_upgrade_may_start_when_only_old_members_hold_a_replica_back(refusing: list[str], problems: int) -> None:
+    deciders = [{"decider": name, "decision": "NO", "explanation": name} for name in refusing]
+    answers = {
+        "/_cat/shards": [{**shard("new", kind="p"), "shard": "0"}, {**shard("new", "UNASSIGNED"), "shard": "0"}],
+        "/_cluster/settings": {"persistent": {}, "transient": {}},
+        "/_cluster/allocation/explain": {"node_allocation_decisions": [{"node_name": "a", "deciders": deciders}]},
+        "/_all/_settings": {},
+    }
+    member: Any = SimpleNamespace(ask=lambda _member, where, **_: answers[where.partition("?")[0]])
+    assert len(health.problems(member, "a", "8.19.22")) == problems
+
+
+@pytest.mark.parametrize(
+    ("watermark", "headroom", "free"),
+    [("85%", "-1", 1500), ("0.75", "-1", 2500), ("85%", "1kb", 1024), ("2kb", "-1", 2048), ("10b", "200GB", 10)],
+)
+def test_the_space_that_the_low_watermark_reserves(watermark: str, headroom: str, free: int) -> None:
+    settings = {capacity.WATERMARK: watermark, f"{capacity.WATERMARK}.max_headroom": headroom}
+    assert capacity.reserve(settings, 10_000) == pytest.approx(free)
+
+
+@pytest.mark.parametrize(
+    ("holders", "room", "zones"),
+    [
+        pytest.param("ab", 40, ["a", "b"], id="one replica is rebuilt, and does not fit"),
+        pytest.param("ab", 60, [], id="it fits"),
+        pytest.param("abc", 0, [], id="a copy in every zone is not rebuilt"),
+        pytest.param("a", 0, [], id="no replica to rebuild from"),
+    ],
+)
+def test_zones_whose_shards_would_not_fit_elsewhere(holders: str, room: int, zones: list[str]) -> None:
+    shards = [{"index": "orders", "shard": "0", "node": node, "store": "100"} for node in holders]
+    found = capacity.shortages({node: node for node in "abc"}, dict.fromkeys("abc", room), shards)
+    assert [message.split()[2] for message in found] == zones
+
+
 def test_a_restart_that_was_cut_off_is_seen() -> None:
     narrowed = {"persistent": {ALLOCATION: "primaries"}, "transient": {}}
     assert health.narrowed(narrowed) == [f"{ALLOCATION} is primaries, so that lost copies are not made anew"]
@@ -143,11 +184,11 @@ def test_several_versions_are_a_problem() -> None:
 
 
 ALL = {"a": FINE, "b": FINE, "c": FINE}
-#: `orders` has its copies on a and b, `lonely` its only one on c.
+#: `orders` has its copies on a and b. `lonely` is configured without replicas, and is on c.
 SHARDS = [
-    Shard("orders", "0", "STARTED", "a"),
+    Shard("orders", "0", "STARTED", "a", primary=True),
     Shard("orders", "0", "STARTED", "b"),
-    Shard("lonely", "0", "STARTED", "c"),
+    Shard("lonely", "0", "STARTED", "c", primary=True),
 ]
 LESS = {"a": View("a", frozenset("ab")), "b": View("a", frozenset("ab")), "c": "refused"}
 
@@ -156,7 +197,13 @@ LESS = {"a": View("a", frozenset("ab")), "b": View("a", frozenset("ab")), "c": "
     ("state", "name", "reasons"),
     [
         pytest.param(State(ALL, SHARDS), "a", [], id="its shards are elsewhere, too"),
-        pytest.param(State(ALL, SHARDS), "c", ["nobody else has a copy of lonely"], id="it has the only copy"),
+        pytest.param(State(ALL, SHARDS), "c", [], id="an index without replicas"),
+        pytest.param(
+            State(ALL, [*SHARDS, Shard("lonely", "0", "UNASSIGNED")]),
+            "c",
+            ["nobody else has a copy of lonely"],
+            id="the replica is missing",
+        ),
         pytest.param(
             State(ALL, [*SHARDS, Shard("orders", "0", "UNASSIGNED")]), "a", [], id="a third copy that has no place"
         ),

@@ -50,14 +50,34 @@ def test_the_vote_of_a_dead_member_is_known_when_it_is_the_only_one(voters: str,
         ("8.11.0", "8.19.21", ""),
         ("8.19.3", "9.2.0", ""),
         ("7.17.29", "8.0.0", ""),
-        ("8.11.0", "9.2.0", "Elasticsearch 8.11.0 can't become 9.2.0: bring it to 8.19 first"),
-        ("7.17.29", "9.2.0", "Elasticsearch goes one major version at a time, not from 7.17.29 to 9.2.0"),
+        ("8.18.2", "9.0.4", ""),
+        (
+            "8.19.3",
+            "9.0.4",
+            "Elasticsearch 8.19.3 cannot be upgraded to 9.0.4, which was released before it: upgrade to 9.1 or later",
+        ),
         ("8.19.21", "8.19.20", "Elasticsearch has 8.19.21, and never goes back to 8.19.20"),
         ("9.2.0", "10.0.0", "which minor version of Elasticsearch 9 can become 10.0.0 is known to a newer Holdfast"),
     ],
 )
 def test_steps_that_elastic_forbids(before: str, after: str, reason: str) -> None:
     assert versions.refusal(before, after) == reason
+
+
+@pytest.mark.parametrize(
+    ("before", "after", "step"),
+    [
+        ("8.11.0", "9.2.0", "8.19"),
+        ("8.18.2", "9.1.0", "8.19"),
+        ("8.11.0", "9.0.1", "8.18"),
+        ("7.10.2", "9.0.1", "7.17"),
+        ("7.17.29", "9.2.0", "8.19"),
+        ("7.17.29", "9.0.1", "8.18"),
+        ("8.19.3", "10.0.0", "9"),
+    ],
+)
+def test_an_unsupported_jump_names_the_next_step(before: str, after: str, step: str) -> None:
+    assert versions.refusal(before, after).endswith(f'upgrade to {step} first, with elasticsearch_version: "{step}"')
 
 
 @pytest.mark.parametrize(("target", "found"), [("8.19.21", ["six"]), ("9.2.0", ["seven", "six"])])
