@@ -34,7 +34,9 @@ options:
     type: str
     default: ''
   settings:
-    description: Cluster settings, dotted names with their values. They count from now on, without a restart.
+    description:
+      - Persistent cluster settings, with dotted names or nested. They take effect without a restart.
+      - A transient value of a declared setting is cleared, because it would override the declared one.
     type: dict
     default: {}
   repositories:

@@ -89,6 +89,8 @@ ALLOCATION, NARROW = "cluster.routing.allocation.enable", "primaries"
 #: The setting that names members which get no copies. A removal adds one, behind a mark: a name that no host has.
 EXCLUDED, LEAVES = "cluster.routing.allocation.exclude._name", "holdfast_leaves"
 LEDGER_KEY = ("component_templates", LEDGER)
+#: The section of live objects that holds transient cluster settings. They override persistent ones.
+TRANSIENT = "transient"
 
 
 def ledger_of(owner: str) -> Key:
@@ -117,6 +119,32 @@ def where(key: Key) -> str:
     return KINDS[key[0]].place + path(key[1])
 
 
+def flat_settings(given: Mapping[str, Any]) -> dict[str, Any]:
+    """Return cluster settings by dotted name. They may be nested, or as `GET _cluster/settings` prints them.
+
+    Raises Failed for transient settings, a setting without a value, and one that is given twice.
+    """
+    found: dict[str, Any] = {}
+
+    def add(name: str, value: Any) -> None:
+        if isinstance(value, Mapping):
+            for key, inner in value.items():
+                add(f"{name}.{key}" if name else str(key), inner)
+            return
+        where = f"elasticsearch_cluster_settings.{name}"
+        name = name.removeprefix("persistent.")
+        if name.startswith(f"{TRANSIENT}."):
+            raise Failed(f"{where}: transient settings are not supported; declare it without `transient`")
+        if value is None:
+            raise Failed(f"{where}: has no value; remove the key to get the default")
+        if name in found:
+            raise Failed(f"{where}: is set twice")
+        found[name] = value
+
+    add("", given)
+    return found
+
+
 def declared(given: Mapping[str, Any]) -> Objects:
     """Return the objects of the options named in KINDS, which have bodies by name.
 
@@ -124,7 +152,8 @@ def declared(given: Mapping[str, Any]) -> Objects:
     """
     found: Objects = {}
     for section in KINDS:
-        for name, body in (given.get(section) or {}).items():
+        bodies = given.get(section) or {}
+        for name, body in (flat_settings(bodies) if section == "settings" else bodies).items():
             if section != "settings" and not isinstance(body, Mapping):
                 raise Failed(f"elasticsearch_{section}.{name}: has to be a mapping, and is {body!r}")
             found[section, str(name)] = body
@@ -181,10 +210,11 @@ def ledger_body(ledger: Mapping[Key, Marks], seals: Mapping[str, str] | None = N
 class Plan:
     """What to write, what to remove, what stays though nobody declares it any more (somebody has changed it since);
     the ledger as it was, and whether it names what is declared no more; whether a removal of a member was cut off;
-    words for people, and both sides of each."""
+    words for people, and both sides of each. `overrides` are transient settings to clear."""
 
     writes: Objects = field(default_factory=dict)
     removes: list[Key] = field(default_factory=list)
+    overrides: list[str] = field(default_factory=list)
     left: list[Key] = field(default_factory=list)
     ledger: dict[Key, Marks] = field(default_factory=dict)
     forgets: bool = False
@@ -196,7 +226,7 @@ class Plan:
     @property
     def due(self) -> bool:
         """Whether there is anything to do."""
-        return bool(self.writes or self.removes or self.forgets or self.rejoins)
+        return bool(self.writes or self.removes or self.overrides or self.forgets or self.rejoins)
 
 
 def plan(wanted: Objects, live: Objects, place: Key = LEDGER_KEY) -> Plan:
@@ -214,6 +244,11 @@ def plan(wanted: Objects, live: Objects, place: Key = LEDGER_KEY) -> Plan:
         found.after[told(key)] = body
         if now is not None:
             found.before[told(key)] = now
+    for section, name in wanted:
+        if section == "settings" and (TRANSIENT, name) in live:
+            found.overrides.append(name)
+            found.steps.append(f"clear the transient value that overrides cluster setting {name}")
+            found.before[f"transient cluster setting {name}"] = live[TRANSIENT, name]
     if live.get(("settings", ALLOCATION)) == NARROW:  # whoever narrowed it was killed
         found.writes["settings", ALLOCATION] = None
         found.steps.append("let lost copies be made anew, which a restart that was cut off had stopped")

@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import re
 import secrets
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from concurrent.futures import ThreadPoolExecutor
@@ -32,7 +33,7 @@ from ansible_collections.holdfast.platform.plugins.module_utils._host.wait impor
 #: Requests side by side.
 _AT_ONCE = 8
 #: What a search gives at most.
-_USERS = 10_000
+USERS = 10_000
 
 
 def _all(act: Callable[[Any], Any], items: Iterable[Any]) -> list[Any]:
@@ -54,7 +55,10 @@ def _section(client: Client, member: str, section: str) -> Objects:
                 f"({refusal}). The vendor's full distribution has them"
             ) from refusal
         raise
-    return {(section, name): body for name, body in kind.read(said).items()}
+    found = {(section, name): body for name, body in kind.read(said).items()}
+    if section == "settings":
+        found.update({(rules.TRANSIENT, name): value for name, value in said[rules.TRANSIENT].items()})
+    return found
 
 
 def read(client: Client, member: str, wanted: Objects, place: Key = LEDGER_KEY) -> Objects:
@@ -79,7 +83,7 @@ def seals(client: Client, member: str, passwords: Mapping[str, str]) -> dict[str
     A login costs a member a tenth of a second of its processor, on purpose. So a password that was tried once is known
     by its seal, until one of the two has changed. Users are left out whose hash can't be read.
     """
-    query = {"size": _USERS, "_source": ["username", "password"], "query": {"term": {"type": "user"}}}
+    query = {"size": USERS, "_source": ["username", "password"], "query": {"term": {"type": "user"}}}
     try:
         said = client.ask(member, "/.security/_search", method="POST", body=query, seconds=ALL)
     except Refused:
@@ -88,23 +92,65 @@ def seals(client: Client, member: str, passwords: Mapping[str, str]) -> dict[str
     return {name: rules.seal(held[name], passwords[name]) for name in passwords if name in held}
 
 
+def revoke_keys(client: Client, member: str, user: str) -> None:
+    """Invalidate all API keys of a user."""
+    try:
+        client.ask(member, keys.PLACE, method="DELETE", body={"username": user}, seconds=ALL)
+    except Refused as refusal:
+        if refusal.status not in (HTTPStatus.BAD_REQUEST, HTTPStatus.NOT_FOUND):  # there are none
+            raise
+
+
 @contextmanager
 def _without_heirs(client: Client, member: str, user: str) -> Iterator[None]:
     """Take back the API keys of a user who goes, if any does: they would go on. Before it, for a run may die after it;
     and once more, for somebody may have made one meanwhile."""
-
-    def take() -> None:
-        try:
-            client.ask(member, keys.PLACE, method="DELETE", body={"username": user}, seconds=ALL)
-        except Refused as refusal:
-            if refusal.status not in (HTTPStatus.BAD_REQUEST, HTTPStatus.NOT_FOUND):  # there are none
-                raise
-
     if user:
-        take()
+        revoke_keys(client, member, user)
     yield
     if user:
-        take()
+        revoke_keys(client, member, user)
+
+
+def _overlapping(refusal: Refused) -> set[str]:
+    """Name the index templates that a refused one overlaps at the same priority; empty for any other refusal."""
+    found = re.search(r"existing templates \[(.*?)\] with patterns .* same priority", str(refusal))
+    return set(found[1].split(",")) if found else set()
+
+
+def _put_templates(client: Client, member: str, found: rules.Plan) -> list[Key]:
+    """Write the index templates. Returns those that must be written again after the removals.
+
+    Elasticsearch refuses two templates with overlapping patterns and the same priority, which is what a rename needs.
+    Deleting the old one first would leave new indices without a template, and is refused while a data stream uses it.
+    So the new one gets the next higher priority until the old one is gone.
+    """
+
+    def put(key: Key, **changes: int) -> set[str]:
+        try:
+            client.ask(member, rules.where(key), method="PUT", body={**found.writes[key], **changes}, seconds=ALL)
+        except Refused as refusal:
+            if (others := _overlapping(refusal)) and not changes:
+                return others
+            raise Refused(f"{rules.told(key)}: {refusal}", refusal.status) from refusal
+        return set()
+
+    templates = [key for key in found.writes if key[0] == "index_templates"]
+    obsolete = {name for section, name in found.removes if section == "index_templates"}
+    # A second attempt, because another template may just have released the pattern.
+    refused = [key for key, others in zip(templates, _all(put, templates)) if others]
+    provisional = []
+    for key in refused:
+        others = put(key)
+        if others - obsolete:
+            raise Failed(
+                f"{rules.told(key)}: its patterns overlap those of {', '.join(sorted(others - obsolete))} at the "
+                "same priority; give one of them another priority"
+            )
+        if others:
+            put(key, priority=int(found.writes[key].get("priority") or 0) + 1)
+            provisional.append(key)
+    return provisional
 
 
 def _write(client: Client, member: str, found: rules.Plan, passwords: Mapping[str, str], live: Objects) -> None:
@@ -127,19 +173,24 @@ def _write(client: Client, member: str, found: rules.Plan, passwords: Mapping[st
                 client.ask(member, rules.where(key), method="DELETE", seconds=ALL)
         except Refused as refusal:
             if refusal.status != HTTPStatus.NOT_FOUND:
-                raise
+                raise Refused(f"cannot remove {rules.told(key)}: {refusal}", refusal.status) from refusal
 
     if found.rejoins:
         leaving.stay(client)
     settings = {name: body for (section, name), body in found.writes.items() if section == "settings"}
     settings.update({name: None for section, name in found.removes if section == "settings"})
-    if settings:
-        body = {"persistent": settings}
+    if settings or found.overrides:
+        body = {"persistent": settings, rules.TRANSIENT: dict.fromkeys(found.overrides)}
         client.ask(member, KINDS["settings"].place, method="PUT", body=body, seconds=ALL)
+    provisional: list[Key] = []
     for section in list(KINDS)[1:]:
-        _all(put, [key for key in found.writes if key[0] == section])
+        if section == "index_templates":
+            provisional = _put_templates(client, member, found)
+        else:
+            _all(put, [key for key in found.writes if key[0] == section])
     for section in reversed(list(KINDS)[1:]):
         _all(delete, [key for key in found.removes if key[0] == section])
+    _all(put, provisional)
 
 
 def _remember(client: Client, member: str, wanted: Objects, passwords: Mapping[str, str], place: Key) -> None:

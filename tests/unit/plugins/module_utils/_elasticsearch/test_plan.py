@@ -94,6 +94,13 @@ def settled(made: rules.Objects = MADE) -> rules.Objects:
             id="a removal was cut off",
         ),
         pytest.param({}, {("settings", rules.EXCLUDED): "by-hand"}, [], [], id="somebody drains a member by hand"),
+        pytest.param(
+            WANTED,
+            {**settled(), (rules.TRANSIENT, SETTING[1]): "5", (rules.TRANSIENT, "undeclared"): "1"},
+            ["clear the transient value that overrides cluster setting cluster.max_shards_per_node"],
+            [],
+            id="a transient value overrides it",
+        ),
         pytest.param({}, {**MADE, ("roles", "theirs"): {}}, [], [], id="never declared"),
         pytest.param(
             WANTED,

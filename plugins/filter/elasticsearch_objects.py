@@ -1,0 +1,128 @@
+# Copyright: (c) 2026, Holdfast contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Check Elasticsearch objects of the inventory, and add those of files."""
+
+from __future__ import annotations
+
+DOCUMENTATION = r"""
+name: elasticsearch_objects
+short_description: Elasticsearch objects of one kind by name, from a variable and from files
+version_added: 0.1.0
+author: [Holdfast founders (@holdfast)]
+description:
+  - Returns the objects as M(holdfast.platform.elasticsearch_state) takes them. Cluster settings get dotted names, and
+    repositories are checked.
+  - A file holds either the body of one C(PUT) request, and is named after its object, or the response of a C(GET)
+    request, with any number of objects.
+positional: kind, documents
+options:
+  _input:
+    description: The objects by name.
+    type: dict
+    required: true
+  kind:
+    description: The option of M(holdfast.platform.elasticsearch_state) that they are for.
+    type: str
+    required: true
+  documents:
+    description: Files, as P(holdfast.platform.documents#lookup) returns them.
+    type: list
+    elements: dict
+    default: []
+"""
+
+EXAMPLES = r"""
+- name: Show all ingest pipelines
+  ansible.builtin.debug:
+    msg: "{{ {} | holdfast.platform.elasticsearch_objects('pipelines', files) }}"
+  vars:
+    files: "{{ query('holdfast.platform.documents', 'files/*.json') }}"
+"""
+
+RETURN = r"""
+_value:
+  description: The bodies by name.
+  type: dict
+"""
+
+from collections.abc import Callable, Mapping, Sequence
+from pathlib import PurePath
+from typing import Any
+
+from ansible.errors import AnsibleFilterError
+
+from ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch import plan
+from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
+
+#: By kind, the key that every request body has, and its type.
+_REQUIRED: Mapping[str, tuple[str, type | tuple[type, ...]]] = {
+    "lifecycles": ("policy", Mapping),
+    "pipelines": ("processors", list),
+    "component_templates": ("template", Mapping),
+    "index_templates": ("index_patterns", (list, str)),
+}
+
+
+def _is_body(kind: str, content: Any) -> bool:
+    key, expected = _REQUIRED[kind]
+    return isinstance(content, Mapping) and isinstance(content.get(key), expected)
+
+
+def _of_file(kind: str, file: str, content: Any) -> dict[str, Any]:
+    """Return the objects of one file, without the fields that Elasticsearch adds and refuses as input."""
+    try:
+        bodies = {PurePath(file).stem: content} if _is_body(kind, content) else plan.KINDS[kind].read(content)
+    except (AttributeError, LookupError, TypeError):
+        bodies = {}
+    if not bodies or not all(_is_body(kind, body) for body in bodies.values()):
+        raise Failed(
+            f"{file}: no {plan.KINDS[kind].words} found; expected a request body with `{_REQUIRED[kind][0]}`, or the "
+            f"response of GET {plan.KINDS[kind].place}/<name>"
+        )
+    return {name: {key: value for key, value in body.items() if key not in plan.OWN} for name, body in bodies.items()}
+
+
+def _check_repository(name: str, body: Any) -> None:
+    where = f"elasticsearch_repositories.{name}"
+    if not isinstance(body, Mapping) or not body.get("type"):
+        raise Failed(f"{where}: needs `type` and `settings`, like {{type: fs, settings: {{location: /srv/snapshots}}}}")
+    if unknown := sorted(map(str, set(body) - {"type", "settings", "uuid", "verify"})):
+        raise Failed(f"{where}.{unknown[0]}: unknown key; the options of a repository belong under `settings`")
+    settings = body.get("settings", {})
+    if not isinstance(settings, Mapping):
+        raise Failed(f"{where}.settings: must be a mapping")
+    if body["type"] == "fs" and not (isinstance(settings.get("location"), str) and settings["location"]):
+        raise Failed(f"{where}.settings.location: a repository of type fs needs the path of a shared directory")
+
+
+def _merged(given: Mapping[str, Any], kind: str, documents: Sequence[Mapping[str, Any]]) -> dict[str, Any]:
+    found, sources = dict(given), dict.fromkeys(given, f"elasticsearch_{kind}")
+    for document in documents:
+        for name, body in _of_file(kind, document["file"], document["content"]).items():
+            if name in found:
+                raise Failed(f"{document['file']}: {plan.told((kind, name))} is also declared in {sources[name]}")
+            found[name], sources[name] = body, document["file"]
+    if kind == "repositories":
+        for name, body in found.items():
+            _check_repository(name, body)
+    return found
+
+
+def elasticsearch_objects(
+    given: Mapping[str, Any] | None, kind: str, documents: Sequence[Mapping[str, Any]] = ()
+) -> dict[str, Any]:
+    """Return the objects by name. Raises AnsibleFilterError with the variable or file, and the cause."""
+    try:
+        objects = plan.declared({kind: _merged(given or {}, kind, documents)})
+    except Failed as error:
+        raise AnsibleFilterError(str(error)) from None
+    return {name: body for (_, name), body in objects.items()}
+
+
+class FilterModule:
+    """Ansible's way to find the filter."""
+
+    def filters(self) -> dict[str, Callable[..., Any]]:
+        """Name the filter."""
+        return {"elasticsearch_objects": elasticsearch_objects}
