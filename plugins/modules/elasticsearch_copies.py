@@ -21,8 +21,9 @@ description:
     founded.
   - With O(state=verified) it fails when a member can't write into a repository, or when its newest copy is older than
     one and a half times what O(every) says.
-  - With O(state=restored) the indices of a copy come back, all or those of O(indices). What is there already stays.
-    Onto members that have no index at all, users, roles, templates and settings of the copy come back too.
+  - With O(state=restored) it restores the indices of a snapshot that the cluster lacks, or those of O(indices). An
+    existing index is never replaced. It fails if the snapshots that fit are of several clusters.
+  - With O(state=listed) it returns the snapshots, or those that contain O(indices).
 extends_documentation_fragment:
   - holdfast.platform.elasticsearch
 attributes:
@@ -36,7 +37,7 @@ options:
   state:
     description: What to do.
     type: str
-    choices: [made, begun, vacant, verified, restored]
+    choices: [made, begun, vacant, verified, restored, listed]
     required: true
   repositories:
     description: Names of the repositories.
@@ -58,9 +59,29 @@ options:
     type: int
     default: 3600
   keep:
-    description: How many copies are kept of each period, V(hourly), V(daily), V(weekly) and V(monthly).
+    description:
+      - How many snapshots are kept of each period, V(last), V(hourly), V(daily), V(weekly), V(monthly) and V(yearly).
+        Without any count, no scheduled snapshot is deleted.
     type: dict
     default: {}
+  exclude:
+    description: Patterns of indices and data streams that new snapshots leave out.
+    type: list
+    elements: str
+    default: []
+  cluster:
+    description: With O(state=restored), the UUID of the cluster whose snapshot is restored, or V(current).
+    type: str
+    default: ''
+  global_state:
+    description:
+      - With O(state=restored), whether users, roles, API keys, templates, policies and settings are restored too.
+      - V(auto) does that in a complete restore of another cluster's snapshot onto a cluster without indices and
+        API keys.
+      - Users and roles that the cluster has keep their current passwords and privileges.
+    type: str
+    choices: [auto, always, never]
+    default: auto
   copy:
     description:
       - With O(state=restored), the name of a copy, or a time such as V(2026-11-21T10:00:00Z), which means the newest
@@ -68,7 +89,9 @@ options:
     type: str
     default: ''
   indices:
-    description: With O(state=restored), names of indices and data streams, which may have C(*). None means all.
+    description:
+      - Names of indices and data streams to restore or to look for, which may have C(*). None means all.
+      - Indices that are restored by name or with O(prefix) lose their lifecycle policy.
     type: list
     elements: str
     default: []
@@ -111,6 +134,27 @@ left:
   type: list
   elements: str
   returned: with O(state=restored)
+cluster:
+  description: The UUID of the cluster that made the snapshot.
+  type: str
+  returned: with O(state=restored)
+documents:
+  description: The number of documents in the restored indices; 0 in check mode.
+  type: int
+  returned: with O(state=restored)
+global_state:
+  description: Whether the global state was restored.
+  type: bool
+  returned: with O(state=restored)
+recovered:
+  description: Whether the cluster now has all indices of another cluster's snapshot, and so continues that cluster.
+  type: bool
+  returned: with O(state=restored)
+snapshots:
+  description: One line for each snapshot, newest first.
+  type: list
+  elements: str
+  returned: with O(state=listed)
 """
 
 import time
@@ -122,13 +166,14 @@ from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.holdfast.platform.plugins.module_utils._cluster.give_up import withheld
 from ansible_collections.holdfast.platform.plugins.module_utils._cluster.members import path
 from ansible_collections.holdfast.platform.plugins.module_utils._copies import restic
-from ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch import client as elasticsearch
 from ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch import (
+    catalog,
     founding,
     health,
     restoring,
     snapshots,
 )
+from ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch import client as elasticsearch
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
 from ansible_collections.holdfast.platform.plugins.module_utils._host.wait import until
 
@@ -136,12 +181,17 @@ from ansible_collections.holdfast.platform.plugins.module_utils._host.wait impor
 PATIENCE = 60
 
 
+def _probe(client: elasticsearch.Client) -> list[str]:
+    """Write the documents that are read back. A cluster that lacks replicas needs its backup all the more."""
+    return health.probe(client, elasticsearch.serving(elasticsearch.views(client)), replicated=False)
+
+
 def make(module: AnsibleModule, client: elasticsearch.Client, settings: snapshots.Settings) -> dict[str, Any]:
     """A copy now, which is read back."""
     if module.check_mode:
         return {"changed": True, "repositories": {}}
     # A member may be on its way back, by an operation whose controller is gone.
-    if problems := until(lambda: health.probe(client, elasticsearch.serving(elasticsearch.views(client))), PATIENCE, 1):
+    if problems := until(lambda: _probe(client), PATIENCE, 1):
         raise Failed("; ".join(problems))
     expected = restoring.documents(client, health.INDEX)
     done = snapshots.backup(client, settings, demanded=True)
@@ -159,6 +209,11 @@ def begin(module: AnsibleModule, client: elasticsearch.Client, settings: snapsho
     settings = replace(settings, repositories=[name for name, kept in found.items() if not kept])
     if not settings.repositories:
         return {"changed": False, "repositories": {}}
+    for uuid, newest in {one.cluster: one for one in catalog.load(client, settings.repositories)[0]}.items():
+        module.warn(
+            f"elasticsearch: the repositories have snapshots of another cluster, {uuid} (newest: {newest}). If this "
+            "cluster replaces it, restore it before applications write"
+        )
     return make(module, client, settings)
 
 
@@ -182,25 +237,51 @@ def verify(_module: AnsibleModule, client: elasticsearch.Client, settings: snaps
     return {"changed": False}
 
 
+def _load(module: AnsibleModule, client: elasticsearch.Client, settings: snapshots.Settings) -> list[catalog.Snapshot]:
+    """Read the repositories, and warn about those that cannot be read."""
+    found, errors = catalog.load(client, settings.repositories)
+    if errors and not found:
+        raise Failed("; ".join(errors))
+    for error in errors:
+        module.warn(f"elasticsearch: {error}")
+    return found
+
+
+def show(module: AnsibleModule, client: elasticsearch.Client, settings: snapshots.Settings) -> dict[str, Any]:
+    """List the snapshots."""
+    lines = catalog.listing(_load(module, client, settings), snapshots.identity(client), module.params["indices"])
+    return {"changed": False, "snapshots": lines}
+
+
 def restore(module: AnsibleModule, client: elasticsearch.Client, settings: snapshots.Settings) -> dict[str, Any]:
-    """Bring back what is asked for."""
+    """Restore what the options select."""
     given = module.params
-    found = snapshots.all_copies(client, settings)
-    copy = restic.choose([one for kept in found.values() if not isinstance(kept, str) for one in kept], given["copy"])
-    described = next(one for one in snapshots.listed(client, copy.repository) if one["snapshot"] == copy.id)
-    wish = restoring.Wish(given["indices"], given["prefix"])
-    planned = restoring.plan(wish, described, restoring.present(client))
+    wish = restoring.Wish(given["indices"], given["prefix"], given["global_state"])
+    found, cluster = _load(module, client, settings), restoring.inspect(client)
+    snapshot = catalog.choose(found, cluster.uuid, target=given["copy"], cluster=given["cluster"], patterns=wish.names)
+    planned = restoring.plan(wish, snapshot, cluster)
+    skipped = [name for name in planned.left if catalog.is_data(name) and not catalog.matches(name, catalog.TELEMETRY)]
+    recovered = snapshot.cluster != cluster.uuid and bool(planned.names) and not (wish.names or wish.prefix or skipped)
+    documents = 0
     if not module.check_mode:
-        restoring.restore(client, copy, planned, given["prefix"])
+        documents = restoring.restore(client, snapshot, planned, wish.prefix)
+        if recovered:
+            restoring.supersede(client, snapshot)
+    for note in planned.notes:
+        module.warn(f"elasticsearch: {note}")
     return {
         "changed": bool(planned.names or planned.whole),
-        "chosen": asdict(copy),
+        "chosen": asdict(snapshot.copy),
+        "cluster": snapshot.cluster,
         "names": list(planned.names),
         "left": list(planned.left),
+        "documents": documents,
+        "global_state": planned.whole,
+        "recovered": recovered,
     }
 
 
-ACTS = {"made": make, "begun": begin, "vacant": stay_vacant, "verified": verify, "restored": restore}
+ACTS = {"made": make, "begun": begin, "vacant": stay_vacant, "verified": verify, "restored": restore, "listed": show}
 
 
 def main() -> None:
@@ -213,6 +294,9 @@ def main() -> None:
             "give_up": {"type": "list", "elements": "str", "default": []},
             "every": {"type": "int", "default": 3600},
             "keep": {"type": "dict", "default": {}},
+            "exclude": {"type": "list", "elements": "str", "default": []},
+            "cluster": {"type": "str", "default": ""},
+            "global_state": {"type": "str", "choices": ["auto", "always", "never"], "default": "auto"},
             "copy": {"type": "str", "default": ""},
             "indices": {"type": "list", "elements": "str", "default": []},
             "prefix": {"type": "str", "default": ""},
@@ -220,7 +304,7 @@ def main() -> None:
         supports_check_mode=True,
     )
     given = module.params
-    settings = snapshots.Settings(given["repositories"], given["every"], given["keep"])
+    settings = snapshots.Settings(given["repositories"], given["every"], given["keep"], given["exclude"])
     try:
         module.exit_json(**ACTS[given["state"]](module, elasticsearch.client(given), settings))
     except (Failed, restic.BackupError) as error:

@@ -30,17 +30,27 @@ MARK = "holdfast"
 #: How often a copy is asked for whose answer is lost.
 _TRIES = 5
 #: Of each period the newest copy is kept, and this tells periods apart.
-PERIODS = {"hourly": "%Y%m%d%H", "daily": "%Y%m%d", "weekly": "%G%V", "monthly": "%Y%m"}
+PERIODS = {
+    "last": "%Y%m%d%H%M%S",
+    "hourly": "%Y%m%d%H",
+    "daily": "%Y%m%d",
+    "weekly": "%G%V",
+    "monthly": "%Y%m",
+    "yearly": "%Y",
+}
+#: The cluster setting that lists the UUIDs of the clusters that this one was restored from. Snapshots repeat it.
+REPLACES = "cluster.metadata.holdfast_replaces"
 
 
 @dataclass(frozen=True)
 class Settings:
     """Where the copies of a cluster go: the names of repositories, the seconds between two copies, and how many are
-    kept of each period."""
+    kept of each period. `exclude` has the patterns of indices that are left out."""
 
     repositories: Sequence[str]
     every: int = 3600
-    keep: Mapping[str, int] = field(default_factory=dict)
+    keep: Mapping[str, Any] = field(default_factory=dict)
+    exclude: Sequence[str] = ()
 
     @property
     def shared(self) -> restic.Settings:
@@ -52,6 +62,11 @@ class Settings:
 def identity(client: Client) -> str:
     """Tell this cluster from any other."""
     return str(read(client, "/_cluster/state/version")["cluster_uuid"])
+
+
+def replaced(client: Client) -> list[str]:
+    """Return the UUIDs of the clusters that this one was restored from."""
+    return str(read(client, "/_cluster/settings?flat_settings=true")["persistent"].get(REPLACES, "")).split()
 
 
 def listed(client: Client, repository: str) -> list[dict[str, Any]]:
@@ -82,28 +97,37 @@ def all_copies(client: Client, settings: Settings, cluster: str = "") -> dict[st
 
 
 def surplus(
-    found: Sequence[Mapping[str, Any]], cluster: str, keep: Mapping[str, int], repository: str, now: float
+    found: Sequence[Mapping[str, Any]], cluster: str, keep: Mapping[str, Any], repository: str, now: float
 ) -> list[str]:
     """Name the copies of this cluster that nobody wants any more: no period keeps them, or they failed.
 
-    Those that somebody asked for count days. found: as `listed` returns them.
+    Those that somebody asked for count days. found: as `listed` returns them. The newest scheduled snapshot always
+    stays, and all of them do when no period has a count. Raises Failed for an unknown period.
     """
+    if unknown := sorted(set(keep) - set(PERIODS)):
+        raise Failed(f"elasticsearch_backup_keep.{unknown[0]}: unknown period; use {', '.join(PERIODS)}")
+    counts = {period: -1 if count == "unlimited" else int(count) for period, count in keep.items()}
     own = [one for one in found if one["metadata"][MARK]["cluster"] == cluster and one["state"] != "IN_PROGRESS"]
     whole = {copy.id: copy for copy in copies(repository, own)}
     demanded = {one["snapshot"] for one in own if one["metadata"][MARK]["demanded"]}
     kept = {name for name in demanded & set(whole) if now - whole[name].time < restic.DEMANDED_DAYS * 86400}
     timed = sorted((copy for name, copy in whole.items() if name not in demanded), key=lambda copy: copy.time)
-    for period, form in PERIODS.items():
-        newest = {time.strftime(form, time.gmtime(copy.time)): copy.id for copy in timed}
-        kept |= set(list(newest.values())[::-1][: int(keep.get(period, 0))])
+    kept |= {copy.id for copy in (timed[-1:] if any(counts.values()) else timed)}
+    for period, count in counts.items():
+        newest = {time.strftime(PERIODS[period], time.gmtime(copy.time)): copy.id for copy in timed}
+        kept |= set(list(newest.values())[::-1][: None if count < 0 else count])
     return sorted({str(one["snapshot"]) for one in own} - kept) if kept else []
 
 
-def make(client: Client, repository: str, cluster: str, *, demanded: bool) -> str:
+def make(client: Client, repository: str, cluster: str, exclude: Sequence[str] = (), *, demanded: bool) -> str:
     """Make a copy, and wait until it is whole; its name. Raises Failed."""
     name = time.strftime("%Y%m%d%H%M%S", time.gmtime()) + secrets.token_hex(2)
     where = path("_snapshot", repository, name)
-    body = {"metadata": {MARK: {"cluster": cluster, "demanded": demanded}}}
+    body: dict[str, Any] = {
+        "metadata": {MARK: {"cluster": cluster, "demanded": demanded, "replaces": replaced(client)}}
+    }
+    if exclude:
+        body["indices"] = ["*", *(f"-{pattern}" for pattern in exclude)]
     for _ in range(_TRIES):
         refusal = Failed(f"somebody has removed copy {name} while it was made")
         try:
@@ -144,7 +168,7 @@ def backup(client: Client, settings: Settings, *, demanded: bool) -> dict[str, d
         for repository in settings.repositories:
             result: dict[str, Any] = {"id": "", "time": time.time(), "bytes": 0, "error": ""}
             try:
-                result["id"] = make(client, repository, cluster, demanded=demanded)
+                result["id"] = make(client, repository, cluster, settings.exclude, demanded=demanded)
                 result["bytes"] = size(client, repository, result["id"])
                 for old in surplus(listed(client, repository), cluster, settings.keep, repository, time.time()):
                     write(client, path("_snapshot", repository, old), "DELETE")

@@ -10,8 +10,15 @@ from typing import Any
 
 import pytest
 
-from ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch import founding, restoring, snapshots
-from ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch.restoring import Plan, Wish
+from ansible_collections.holdfast.platform.plugins.module_utils._copies.restic import Copy, spell
+from ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch import (
+    catalog,
+    founding,
+    restoring,
+    snapshots,
+)
+from ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch.catalog import Snapshot
+from ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch.restoring import Cluster, Wish
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
 
 HOUR, DAY = 3600, 86400
@@ -63,45 +70,124 @@ def snapshot(name: str, age: float, *, cluster: str = "ours", state: str = "SUCC
             ["long ago"],
             id="asked for, two weeks",
         ),
+        pytest.param(
+            [snapshot("new", 0), snapshot("old", DAY), snapshot("asked", 0, demanded=True)],
+            {"hourly": 0},
+            [],
+            id="no count deletes nothing",
+        ),
+        pytest.param([snapshot(f"h{n}", n * HOUR) for n in range(3)], {"hourly": -1}, [], id="-1"),
+        pytest.param([snapshot(f"h{n}", n * HOUR) for n in range(3)], {"hourly": "unlimited"}, [], id="unlimited"),
+        pytest.param([snapshot(f"s{n}", n) for n in range(3)], {"last": 2}, ["s2"], id="the last two"),
         pytest.param([snapshot("only", 0)], {}, [], id="nothing is kept by nobody's wish"),
         pytest.param([snapshot("cut", 0, state="FAILED")], {"hourly": 1}, [], id="no whole copy yet"),
     ],
 )
-def test_copies_go_when_no_period_keeps_them(found: list[Any], keep: dict[str, int], gone: list[str]) -> None:
+def test_copies_go_when_no_period_keeps_them(found: list[Any], keep: dict[str, Any], gone: list[str]) -> None:
     assert snapshots.surplus(found, "ours", keep, "shared", NOW) == gone
 
 
-COPY = {
-    "indices": ["orders-1", "orders-2", ".security-7", "holdfast-verify", ".ds-logs-2026.12.21-000001"],
-    "data_streams": ["logs"],
-    "feature_states": [{"feature_name": "security", "indices": [".security-7"]}],
-}
+def test_an_unknown_period_deletes_nothing() -> None:
+    with pytest.raises(Failed, match=r"elasticsearch_backup_keep\.hours: unknown period"):
+        snapshots.surplus([snapshot("new", 0)], "ours", {"hours": 24}, "shared", NOW)
+
+
+#: Data streams that the vendor's distribution creates in every cluster.
+AUTOMATIC = [".logs-deprecation.elasticsearch-default", "ilm-history-7"]
+STREAMS = ["logs", *AUTOMATIC]
+SNAPSHOT = Snapshot.of(
+    "shared",
+    {
+        **snapshot("20261221", 0, cluster="lost"),
+        "indices": [
+            *("orders-1", "orders-2", ".security-7", "holdfast-verify"),
+            *(f".ds-{name}-2026.12.21-000001" for name in STREAMS),
+        ],
+        "data_streams": STREAMS,
+        "feature_states": [{"feature_name": "security", "indices": [".security-7"]}],
+    },
+)
+EVERYTHING = ["logs", "orders-1", "orders-2"]
 
 
 @pytest.mark.parametrize(
-    ("wish", "there", "plan"),
+    ("wish", "cluster", "names", "whole", "note"),
     [
-        (Wish(), [], Plan(["logs", "orders-1", "orders-2"], [], whole=True)),
-        (Wish(), ["orders-1"], Plan(["logs", "orders-2"], ["orders-1"])),
-        (Wish(["orders-*"]), [], Plan(["orders-1", "orders-2"], [])),
-        (Wish(["orders-1"], "old-"), ["orders-1"], Plan(["orders-1"], [])),
+        pytest.param(Wish(), Cluster("new"), EVERYTHING, True, "API keys are now", id="a new cluster"),
+        pytest.param(Wish(), Cluster("new", [*AUTOMATIC, ".security-7"]), EVERYTHING, True, "", id="with ILM history"),
+        pytest.param(Wish(), Cluster("new", api_keys=True), EVERYTHING, False, "already has API keys", id="with keys"),
+        pytest.param(Wish(), Cluster("new", ["logs"]), EVERYTHING[1:], False, "same names: logs", id="with an index"),
+        pytest.param(Wish(), Cluster("lost"), EVERYTHING, False, "its own, newer ones", id="the same cluster, emptied"),
+        pytest.param(Wish(), Cluster("lost", ["logs", *AUTOMATIC]), EVERYTHING[1:], False, "", id="a running cluster"),
+        pytest.param(Wish(global_state="always"), Cluster("new", ["x"]), EVERYTHING, True, "", id="always"),
+        pytest.param(Wish(global_state="never"), Cluster("new"), EVERYTHING, False, "", id="never"),
+        pytest.param(Wish(["orders-*"]), Cluster("new"), EVERYTHING[1:], False, "no lifecycle policy", id="by name"),
+        pytest.param(Wish(["*"]), Cluster("lost", AUTOMATIC), EVERYTHING, False, "", id="by a wide pattern"),
+        pytest.param(Wish(["logs"], "old-"), Cluster("lost", ["logs"]), ["logs"], False, "", id="with a prefix"),
     ],
 )
-def test_what_is_missing_comes_back(wish: Wish, there: list[str], plan: Plan) -> None:
-    assert restoring.plan(wish, COPY, there) == plan
+def test_what_is_restored(wish: Wish, cluster: Cluster, names: list[str], whole: bool, note: str) -> None:
+    plan = restoring.plan(wish, SNAPSHOT, cluster)
+    assert (plan.names, plan.whole, plan.detach) == (names, whole, bool(wish.names))
+    assert note in " ".join(plan.notes)
 
 
 @pytest.mark.parametrize(
-    ("wish", "there", "told"),
+    ("wish", "there", "message"),
     [
-        (Wish(["order"]), [], "the copy has no index order; it has logs, orders-1, orders-2"),
-        (Wish(["orders-1"]), ["orders-1"], "orders-1 is there. Give elasticsearch_restore_prefix"),
-        (Wish(["orders-1"], "old-"), ["old-orders-1"], "old-orders-1 is there"),
+        (Wish(["orders-1"]), ["orders-1"], "orders-1 exists. Delete it first"),
+        (Wish(["orders-1"], "old-"), ["old-orders-1"], "old-orders-1 exists"),
+        (Wish(["ilm-*"]), [], "has no application indices that match"),
     ],
 )
-def test_nothing_takes_the_place_of_what_is_there(wish: Wish, there: list[str], told: str) -> None:
-    with pytest.raises(Failed, match=told):
-        restoring.plan(wish, COPY, there)
+def test_a_restore_that_would_replace_or_restore_nothing_fails(wish: Wish, there: list[str], message: str) -> None:
+    with pytest.raises(Failed, match=message):
+        restoring.plan(wish, SNAPSHOT, Cluster("lost", there))
+
+
+def made(hour: int, cluster: str, *names: str, replaces: tuple[str, ...] = ()) -> Snapshot:
+    """A snapshot that is named after its hour."""
+    return Snapshot(Copy("s3", f"{hour:08}", NOW + hour * HOUR), cluster, ["holdfast-verify", *names], [], replaces)
+
+
+LOST = [made(1, "lost", "orders", "gone"), made(2, "lost", "orders")]
+RIVAL = [*LOST, made(3, "new", "orders")]
+RECOVERED = [*LOST, made(3, "new"), made(4, "new", "orders", replaces=("lost",))]
+
+
+@pytest.mark.parametrize(
+    ("found", "options", "hour"),
+    [
+        pytest.param([*LOST, made(3, "new", "holdfast-logs-audit-1", *AUTOMATIC)], {}, 2, id="not the empty cluster's"),
+        pytest.param(LOST, {"patterns": ["gone"]}, 1, id="the last one that has the index"),
+        pytest.param(RIVAL, {"cluster": "lost"}, 2, id="a cluster by UUID"),
+        pytest.param(RIVAL, {"cluster": "current"}, 3, id="the running cluster"),
+        pytest.param(RIVAL, {"target": "00000003"}, 3, id="by name"),
+        pytest.param(RIVAL, {"target": spell(NOW + 2.5 * HOUR)}, 2, id="before the new cluster"),
+        pytest.param(RECOVERED, {}, 4, id="after a recovery"),
+        pytest.param(RECOVERED, {"target": spell(NOW + 3.5 * HOUR)}, 2, id="during the recovery"),
+        pytest.param(RECOVERED, {"patterns": ["gone"]}, 1, id="an index that only the predecessor had"),
+    ],
+)
+def test_which_snapshot_is_restored(found: list[Snapshot], options: dict[str, Any], hour: int) -> None:
+    assert int(catalog.choose(found, "new", **options).copy.id) == hour
+
+
+@pytest.mark.parametrize(
+    ("found", "options", "message"),
+    [
+        (RIVAL, {}, r"several clusters.*Cluster lost: newest snapshot 00000002.*Cluster new \(the running one\)"),
+        (RIVAL, {"patterns": ["orders"]}, "several clusters"),
+        (LOST, {"cluster": "current"}, "no snapshot is of cluster current"),
+        (LOST, {"patterns": ["order"]}, "no snapshot that fits has order; the newest, 00000002 .* has orders"),
+        (LOST, {"target": "00000009"}, "there is no snapshot 00000009"),
+        (LOST, {"target": spell(NOW)}, "no snapshot is older than"),
+        ([], {}, "no readable repository has a complete snapshot"),
+    ],
+)
+def test_a_restore_does_not_guess(found: list[Snapshot], options: dict[str, Any], message: str) -> None:
+    with pytest.raises(Failed, match=message):
+        catalog.choose(found, "new", **options)
 
 
 def test_an_index_is_back_when_all_of_its_parts_answer() -> None:

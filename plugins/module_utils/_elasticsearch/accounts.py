@@ -1,0 +1,76 @@
+# Copyright: (c) 2026, Holdfast contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Carry a cluster's users and roles across a restore, which replaces the whole security index."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from dataclasses import dataclass
+from http import HTTPStatus
+from typing import Any
+
+from ansible_collections.holdfast.platform.plugins.module_utils._cluster.members import Refused, path
+from ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch import keys, state
+from ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch.client import (
+    Client,
+    insist,
+    read,
+    serving,
+    views,
+)
+from ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch.plan import KINDS
+
+_FIELDS = ("roles", "full_name", "email", "metadata", "enabled")
+
+
+@dataclass(frozen=True)
+class Accounts:
+    """Request bodies by path, and the users who are disabled."""
+
+    bodies: Mapping[str, Any]
+    disabled: frozenset[str]
+
+    def __repr__(self) -> str:
+        return f"Accounts({len(self.bodies)})"  # the bodies contain password hashes
+
+
+def _read(client: Client, where: str, body: object = None) -> Any:
+    """Return an answer; an empty one while the security index does not exist."""
+    try:
+        return read(client, where, body=body, method="POST" if body else "GET")
+    except Refused as refusal:
+        if refusal.status == HTTPStatus.NOT_FOUND:
+            return {}
+        raise
+
+
+def has_api_keys(client: Client) -> bool:
+    """Whether any API key is valid. API keys cannot be carried across a restore."""
+    return bool(_read(client, f"{keys.PLACE}?active_only=true").get("api_keys"))
+
+
+def save(client: Client) -> Accounts:
+    """Read the native roles and users, and the password hashes of built-in users. Raises Failed."""
+    roles = KINDS["roles"].read(_read(client, KINDS["roles"].place))
+    bodies = {path("_security", "role", name): role for name, role in roles.items()}
+    query = {"size": state.USERS, "query": {"terms": {"type": ["user", "reserved-user"]}}}
+    disabled = set()
+    for hit in _read(client, "/.security/_search", query).get("hits", {}).get("hits", ()):
+        user = hit["_source"]
+        name = hit["_id"].removeprefix(f"{user['type']}-")
+        if user["type"] == "user":
+            fields = {field: user[field] for field in _FIELDS if user.get(field) is not None}
+            bodies[path("_security", "user", name)] = {**fields, "password_hash": user["password"]}
+            disabled |= set() if user["enabled"] else {name}
+        elif user.get("password"):
+            bodies[path("_security", "user", name, "_password")] = {"password_hash": user["password"]}
+    return Accounts(bodies, frozenset(disabled))
+
+
+def reapply(client: Client, saved: Accounts) -> None:
+    """Write the accounts over the restored ones, and revoke restored API keys of disabled users. Raises Failed."""
+    for where, body in saved.bodies.items():
+        insist(client, where, "PUT", body)
+    for name in sorted(saved.disabled):
+        state.revoke_keys(client, (serving(views(client)) or list(client.members))[0], name)
