@@ -7,10 +7,12 @@ from __future__ import annotations
 
 import json
 import subprocess
+from pathlib import Path
 from typing import Any
 
 import pytest
 
+from ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch.client import Client
 from tests.chaos.services.elasticsearch import Elasticsearch
 from tests.integration.conftest import ROOT, RunningLab
 from tests.waiting import eventually
@@ -78,3 +80,11 @@ class Search(Elasticsearch):
 @pytest.fixture(scope="module")
 def search(lab: RunningLab) -> Search:
     return Search(lab)
+
+
+@pytest.fixture
+def client(search: Search, tmp_path: Path) -> Client:
+    """The modules' own client, as the administrator. It saves tests the time of a playbook run."""
+    ca = tmp_path / "ca.crt"
+    ca.write_text(search.lab.run(MEMBERS[0], "cat /etc/elasticsearch/pki/ca.crt"), encoding="utf-8")
+    return Client({host: f"https://{search.lab.address(host)}:9200" for host in MEMBERS}, str(ca), *search.admin)

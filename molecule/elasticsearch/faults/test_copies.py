@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 import json
+import re
 
 import pytest
 
@@ -13,6 +14,31 @@ from molecule.elasticsearch.conftest import EMPTY, MEMBERS, Search
 from tests.runs import good, unchanged
 
 pytestmark = pytest.mark.full
+
+#: The vendor's distribution creates data streams of these names by itself. The lab's server does not, so tests do.
+AUTOMATIC = (".logs-deprecation.elasticsearch-default", "ilm-history-7")
+
+
+def put(search: Search, path: str, body: object) -> None:
+    status, answer = search.ask(path, "PUT", body, login=search.admin)
+    assert status in (200, 201), answer
+
+
+def create_automatic_indices(search: Search) -> None:
+    for name in AUTOMATIC:
+        search.drop(name)
+        put(search, f"/{name}", {"settings": {"index.hidden": True}})
+
+
+def lose_all_members(search: Search) -> str:
+    """Take a snapshot, and wipe the members. Returns the name under which a run offers to abandon the old cluster."""
+    good(search.play("backup"))
+    for host in MEMBERS:
+        search.lab.run(host, EMPTY, timeout=120)
+    refused = search.play("site")
+    assert refused.returncode == 2
+    assert "holds copies of an older elasticsearch" in refused.stdout, refused.stdout[-3000:]
+    return str(re.findall(r"site_give_up=(\S+)", refused.stdout)[0])
 
 
 def restored(search: Search, **given: object) -> str:
@@ -23,16 +49,27 @@ def restored(search: Search, **given: object) -> str:
 
 def test_an_index_comes_back_alone_or_under_another_name(search: Search) -> None:
     search.index("orders-kept", "before")
+    create_automatic_indices(search)
+    for tier in ("short", "audit"):
+        put(search, f"/holdfast-logs-{tier}-2099.01.01/_doc/1", {"message": "a line"})
     good(search.play("backup"))
+    saved = search.known("/_snapshot/shared/*?order=desc&size=1")["snapshots"][0]["indices"]
+    assert {*AUTOMATIC, ".security-7", "holdfast-logs-audit-2099.01.01"} <= set(saved)
+    assert not [name for name in saved if name.startswith(("holdfast-logs-short", "holdfast-logs-long", "holdfast-tr"))]
     search.index("orders-kept", "after")
     refused = search.play("restore", "-e", json.dumps({"elasticsearch_restore_indices": ["orders-kept"]}))
     assert refused.returncode == 2
-    assert "orders-kept is there" in refused.stdout
+    assert "orders-kept exists" in refused.stdout
     restored(search, indices=["orders-kept"], prefix="orders-old-")
     assert search.items("orders-old-orders-kept") == {"before"}
     assert search.items("orders-kept") == {"before", "after"}
     search.drop("orders-kept")
-    restored(search, indices="orders-kept")
+    listed = good(search.play("restore", "--check", "-e", "elasticsearch_restore_indices=orders-kept"))
+    assert re.search(r"\d{14}\w{4} of \S+ in shared: cluster current", listed), listed
+    said = restored(search)
+    assert '"came_back": 1,' in said
+    assert '"documents": 1,' in said
+    assert "users, roles, API keys, templates, policies and settings were not restored" in said
     assert search.items("orders-kept") == {"before"}
     for name in ("orders-kept", "orders-old-orders-kept"):
         search.drop(name)
@@ -52,15 +89,30 @@ def test_empty_members_get_the_lost_cluster_back(search: Search) -> None:
     search.index("orders-lost", "kept")
     role = {"cluster": ["monitor"]}
     assert search.ask("/_security/role/by-hand", "PUT", role, login=search.admin)[0] == 200
-    good(search.play("backup"))
-    for host in MEMBERS:
-        search.lab.run(host, EMPTY, timeout=120)
-    refused = search.play("site")
-    assert refused.returncode == 2
-    assert "holds copies of an older elasticsearch" in refused.stdout, refused.stdout[-3000:]
+    lose_all_members(search)
     good(search.play("restore"))
     assert search.items("orders-lost", MEMBERS[1]) == {"kept"}
     assert search.known("/_security/role/by-hand")["by-hand"]["cluster"] == ["monitor"]
     unchanged(search.play("site"))
     good(search.play("verify"))
+    search.drop("orders-lost")
+
+
+def test_a_restore_after_a_new_cluster_has_taken_its_first_snapshot(search: Search) -> None:
+    """As with an object store, which cannot be read before there is a cluster."""
+    search.index("orders-lost", "kept")
+    put(search, "/_security/user/undeclared", {"password": "the old password", "roles": []})
+    put(search, "/_security/user/rotated", {"password": "the old password", "roles": []})
+    name = lose_all_members(search)
+    assert "snapshots of another cluster" in good(search.play("site", "-e", f"site_give_up={name}"))
+    create_automatic_indices(search)
+    put(search, "/_security/user/rotated", {"password": "the new password", "roles": []})
+    assert '"global_state": true' in restored(search)
+    assert search.items("orders-lost") == {"kept"}
+    logins = [("undeclared", "the old password"), ("rotated", "the new password"), ("rotated", "the old password")]
+    assert [search.ask("/_security/_authenticate", login=login)[0] for login in logins] == [200, 200, 401]
+    # The repository has snapshots of several clusters now, and the running one continues the others.
+    search.drop("orders-lost")
+    restored(search, indices="orders-lost")
+    assert search.items("orders-lost") == {"kept"}
     search.drop("orders-lost")

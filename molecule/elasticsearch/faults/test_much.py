@@ -6,12 +6,12 @@
 from __future__ import annotations
 
 import time
-from pathlib import Path
 from typing import Any
 
 import pytest
 
-from ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch import client, plan, state
+from ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch import plan, state
+from ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch.client import Client
 from molecule.elasticsearch.conftest import MEMBERS, Search
 
 pytestmark = pytest.mark.full
@@ -20,14 +20,10 @@ TEMPLATES, USERS = 500, 200
 
 
 def test_500_templates_and_200_users_are_compared_within_three_seconds(
-    search: Search, tmp_path: Path, capsys: pytest.CaptureFixture[str]
+    search: Search, client: Client, capsys: pytest.CaptureFixture[str]
 ) -> None:
     """As the module does it in its one call, on a cluster that has declared nothing else meanwhile."""
-    ca = tmp_path / "ca.crt"
-    ca.write_text(search.lab.run(MEMBERS[0], "cat /etc/elasticsearch/pki/ca.crt"), encoding="utf-8")
-    urls = {host: f"https://{search.lab.address(host)}:9200" for host in MEMBERS}
-    asked = client.Client(urls, str(ca), *search.admin)
-    before = state.read(asked, MEMBERS[0], {})[plan.LEDGER_KEY]
+    before = state.read(client, MEMBERS[0], {})[plan.LEDGER_KEY]
     declared: dict[str, dict[str, Any]] = {
         "index_templates": {
             f"much-{n}": {"index_patterns": [f"much-{n}-*"], "template": {"settings": {"number_of_replicas": 1}}}
@@ -38,19 +34,19 @@ def test_500_templates_and_200_users_are_compared_within_three_seconds(
     }
     wanted = plan.declared(declared)
     passwords = {f"much-{n}": f"{n}-{search.admin[1]}" for n in range(USERS)}
-    asked.ask(MEMBERS[0], plan.where(plan.LEDGER_KEY), method="PUT", body=plan.ledger_body({}))
+    client.ask(MEMBERS[0], plan.where(plan.LEDGER_KEY), method="PUT", body=plan.ledger_body({}))
     try:
-        done, _ = state.reconcile(asked, MEMBERS[0], wanted, passwords)
+        done, _ = state.reconcile(client, MEMBERS[0], wanted, passwords)
         assert len(done.steps) == TEMPLATES + 2 * USERS
         begun = time.monotonic()
-        again, wrong = state.reconcile(asked, MEMBERS[0], wanted, passwords)
+        again, wrong = state.reconcile(client, MEMBERS[0], wanted, passwords)
         seconds = time.monotonic() - begun
         with capsys.disabled():
             print(f"\n{len(wanted)} objects with nothing to change took {seconds:.2f} s")
         assert (again.steps, list(wrong)) == ([], [])
         passwords["much-7"] = "somebody has changed it"
-        assert state.reconcile(asked, MEMBERS[0], wanted, passwords, check=True)[1] == ["much-7"]
+        assert state.reconcile(client, MEMBERS[0], wanted, passwords, check=True)[1] == ["much-7"]
     finally:
-        state.reconcile(asked, MEMBERS[0], {}, {})
-        asked.ask(MEMBERS[0], plan.where(plan.LEDGER_KEY), method="PUT", body=before)
+        state.reconcile(client, MEMBERS[0], {}, {})
+        client.ask(MEMBERS[0], plan.where(plan.LEDGER_KEY), method="PUT", body=before)
     assert seconds < 3

@@ -9,7 +9,7 @@ from collections.abc import Iterator
 
 import pytest
 
-from molecule.elasticsearch.conftest import MEMBERS, Search
+from molecule.elasticsearch.conftest import EMPTY, MEMBERS, Search
 from tests.integration import newer_packages
 from tests.integration.conftest import ROOT
 from tests.runs import good
@@ -17,6 +17,22 @@ from tests.runs import good
 pytestmark = pytest.mark.full
 
 PACKAGES = ("elasticsearch",)
+#: Offers an empty package of a version that nobody may install.
+OFFER = f"""
+set -e
+mkdir -p /srv/newer/tree/DEBIAN && cd /srv/newer
+cat > tree/DEBIAN/control <<END
+Package: elasticsearch
+Version: 9.0.1
+Architecture: all
+Maintainer: Holdfast contributors <holdfast@example.org>
+Description: empty
+END
+dpkg-deb -b tree next.deb
+(dpkg-deb -f next.deb; echo "Filename: ./next.deb"; echo "Size: $(stat -c %s next.deb)") > Packages
+echo "SHA256: $(sha256sum next.deb | cut -d' ' -f1)" >> Packages
+echo 'deb [trusted=yes] file:/srv/newer ./' > {newer_packages.LIST}
+"""
 
 
 @pytest.fixture(autouse=True)
@@ -31,9 +47,37 @@ def having(search: Search, version: str) -> list[str]:
     return [host for host in MEMBERS if found[host]["elasticsearch"].endswith(version)]
 
 
+def test_a_new_member_gets_the_version_of_the_cluster_and_an_upgrade_obeys_the_pin(search: Search) -> None:
+    version = newer_packages.versions(search.lab, MEMBERS[:1], PACKAGES)[MEMBERS[0]]["elasticsearch"]
+    search.whole()
+    for host in MEMBERS:
+        search.lab.run(host, OFFER)
+    search.lab.run(MEMBERS[2], f"{EMPTY}; dpkg --remove elasticsearch", timeout=120)
+    good(search.play("site", "--limit", MEMBERS[2]))
+    assert having(search, version) == list(MEMBERS)
+    search.whole()
+    began = {host: search.began(host) for host in MEMBERS}
+    try:
+        for pin, status, message in (
+            ("", 2, "which was released before it: upgrade to 9.1 or later"),
+            ("8.18", 2, "Elasticsearch cannot be downgraded"),
+            ("8.19", 0, "nothing is newer: no member was touched"),
+        ):
+            done = search.play("upgrade", "-e", f"elasticsearch_version={pin}")
+            assert (done.returncode, message in done.stdout) == (status, True), done.stdout[-3000:]
+    finally:
+        good(search.play("site"))
+    assert search.lab.run(MEMBERS[0], "find /etc/apt/preferences.d -name 'holdfast-elasticsearch*'") == ""
+    assert {host: search.began(host) for host in MEMBERS} == began
+
+
 def test_a_killed_upgrade_goes_on_and_the_master_is_the_last(search: Search) -> None:
     newer_packages.offer(search.lab, MEMBERS, PACKAGES, "1")
     search.index("orders-upgrade", "kept")
+    # An index without replicas, with a shard on every member, must not block the restarts.
+    single = {"number_of_shards": 3, "number_of_replicas": 0, "routing.allocation.total_shards_per_node": 1}
+    assert search.ask("/orders-single", "PUT", {"settings": single}, login=search.admin)[0] == 200
+    assert search.ask("/orders-single/_doc/1?refresh=true", "PUT", {"item": "kept"}, login=search.shop)[0] == 201
     master = search.leader()
     assert "would upgrade 3 members" in good(search.play("upgrade", "--check"))
     playbook = ROOT / "playbooks/upgrade.yml"
@@ -45,4 +89,5 @@ def test_a_killed_upgrade_goes_on_and_the_master_is_the_last(search: Search) -> 
     assert max(began, key=lambda host: began[host]) == master, began
     assert "nothing is newer: no member was touched" in good(search.play("upgrade"))
     search.whole()
-    assert search.items("orders-upgrade") == {"kept"}
+    assert search.items("orders-upgrade") == search.items("orders-single") == {"kept"}
+    search.drop("orders-single")

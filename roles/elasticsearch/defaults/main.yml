@@ -14,6 +14,12 @@ elasticsearch_node_roles: [master, data, ingest]
 # The cluster's name. It can't change once the cluster is formed.
 elasticsearch_cluster_name: "{{ site_name | default('holdfast') }}"
 
+# Version
+# -------
+# Version or series that installations and upgrades are limited to, quoted: "8.19.4", "8.19" or "8". Empty allows the newest. Only the playbook `upgrade`
+# changes the version of a running cluster, and a new member always gets the version of the others.
+elasticsearch_version: ""
+
 # Ports
 # -----
 # Port for clients.
@@ -27,7 +33,8 @@ elasticsearch_metrics_port: "{{ lookup('holdfast.platform.port', 'elasticsearch'
 
 # Memory and settings
 # -------------------
-# Heap in MiB; the host needs twice as much memory. 0 is Elasticsearch's own rule, half of the memory and at most 31 GiB, for hosts that carry nothing else.
+# Heap size, such as 8GiB; a bare number is in MiB. The host needs twice as much memory. 0 is Elasticsearch's own rule, half of the memory and at most
+# 31 GiB, for hosts that carry nothing else.
 elasticsearch_heap: 0
 
 # Files that a member may have open. It does not start below 65535.
@@ -42,7 +49,7 @@ elasticsearch_keystore: {}
 # What the cluster keeps about itself
 # -----------------------------------
 # Bodies are those of Elasticsearch's own interface. What is declared no more is removed, if nobody has changed it since.
-# Settings that count at once, dotted names with their values.
+# Persistent cluster settings, with dotted names or nested. They take effect without a restart.
 elasticsearch_cluster_settings: {}
 
 # Repositories of snapshots, by name, with `type` and `settings`. All members have to reach them; copies go into each that is not `readonly`.
@@ -62,6 +69,19 @@ elasticsearch_component_templates: {}
 
 # Index templates, by name.
 elasticsearch_index_templates: {}
+
+# JSON or YAML files with more lifecycle policies: paths or patterns, relative to the inventory. A file holds a request body and is named after the
+# policy, or it holds the response of a GET request.
+elasticsearch_lifecycle_files: []
+
+# Files with more ingest pipelines, like elasticsearch_lifecycle_files.
+elasticsearch_pipeline_files: []
+
+# Files with more component templates, like elasticsearch_lifecycle_files.
+elasticsearch_component_template_files: []
+
+# Files with more index templates, like elasticsearch_lifecycle_files.
+elasticsearch_index_template_files: []
 
 # Roles, by name: what their users may do.
 elasticsearch_roles: {}
@@ -97,8 +117,11 @@ elasticsearch_etcd_prefix: /holdfast/elasticsearch/
 # When a copy goes into the repositories, as systemd.time(7) writes it.
 elasticsearch_backup_calendar: hourly
 
-# How many copies are kept of each period.
+# How many snapshots are kept of each period; `last` and `yearly` are possible too. Periods that you leave out keep their defaults.
 elasticsearch_backup_keep: {hourly: 24, daily: 7, weekly: 4, monthly: 12}
+
+# Patterns of indices and data streams that snapshots leave out. By default traces and all logs but the audit tier, which would outlive their retention there.
+elasticsearch_backup_exclude: [holdfast-logs-short-*, holdfast-logs-long-*, holdfast-traces-*]
 
 # Restore
 # -------
@@ -112,12 +135,18 @@ elasticsearch_restore_indices: []
 # What is put before their names, to have them beside those that are there.
 elasticsearch_restore_prefix: ""
 
+# UUID of the cluster whose snapshot is restored, or `current`. Needed only if the snapshots that fit are of several clusters.
+elasticsearch_restore_cluster: ""
+
+# Whether users, roles, API keys, templates, policies and settings are restored too: `always`, `never`, or `auto` for a complete restore onto a new, unused cluster.
+elasticsearch_restore_global_state: auto
+
 # Removal
 # -------
 # Member that the verb `remove` takes out of the cluster, dead or alive; `make remove HOST=x` sets it.
 elasticsearch_remove_member: "{{ remove_host | default('') }}"
 
-# Seconds within which the others have to have copies of all that it holds.
+# Time for moving its shards to the other members, such as 10h; a bare number is in seconds.
 elasticsearch_remove_drain: 3600
 
 # Rotation
@@ -131,5 +160,5 @@ elasticsearch_rotation_take_over: "{{ rotate_take_over | default(false) }}"
 # Whether certificates that are old get their successors; `make rotate DUE=1` sets it.
 elasticsearch_rotation_due: "{{ rotate_due | default(false) }}"
 
-# Seconds within which programs have to go over to the new user; then the rotation stops, and goes on when it is run again.
+# Time for applications to switch to the new user, such as 10m; a bare number is in seconds. After it the rotation stops, and resumes when it is run again.
 elasticsearch_rotation_drain: 600

@@ -25,6 +25,12 @@ argument_specs:
         description: The cluster's name. It can't change once the cluster is formed.
         type: str
         default: site_name | default('holdfast')
+      elasticsearch_version:
+        description: 'Version or series that installations and upgrades are limited to, quoted: "8.19.4", "8.19" or "8". Empty
+          allows the newest. Only the playbook `upgrade` changes the version of a running cluster, and a new member always
+          gets the version of the others.'
+        type: raw
+        default: ''
       elasticsearch_http_port:
         description: Port for clients.
         type: int
@@ -39,9 +45,9 @@ argument_specs:
         type: int
         default: 9114
       elasticsearch_heap:
-        description: Heap in MiB; the host needs twice as much memory. 0 is Elasticsearch's own rule, half of the memory and
-          at most 31 GiB.
-        type: int
+        description: Heap size, such as 8GiB; a bare number is in MiB. The host needs twice as much memory. 0 is Elasticsearch's
+          own rule, half of the memory and at most 31 GiB, for hosts that carry nothing else.
+        type: raw
         default: 0
       elasticsearch_open_files:
         description: Files that a member may have open. It does not start below 65535.
@@ -58,7 +64,7 @@ argument_specs:
         type: dict
         default: {}
       elasticsearch_cluster_settings:
-        description: Settings that count at once, dotted names with their values.
+        description: Persistent cluster settings, with dotted names or nested. They take effect without a restart.
         type: dict
         default: {}
       elasticsearch_repositories:
@@ -86,6 +92,27 @@ argument_specs:
         description: Index templates, by name.
         type: dict
         default: {}
+      elasticsearch_lifecycle_files:
+        description: 'JSON or YAML files with more lifecycle policies: paths or patterns, relative to the inventory. A file
+          holds a request body and is named after the policy, or it holds the response of a GET request.'
+        type: list
+        elements: str
+        default: []
+      elasticsearch_pipeline_files:
+        description: Files with more ingest pipelines, like elasticsearch_lifecycle_files.
+        type: list
+        elements: str
+        default: []
+      elasticsearch_component_template_files:
+        description: Files with more component templates, like elasticsearch_lifecycle_files.
+        type: list
+        elements: str
+        default: []
+      elasticsearch_index_template_files:
+        description: Files with more index templates, like elasticsearch_lifecycle_files.
+        type: list
+        elements: str
+        default: []
       elasticsearch_roles:
         description: 'Roles, by name: what their users may do.'
         type: dict
@@ -136,13 +163,23 @@ argument_specs:
         type: str
         default: hourly
       elasticsearch_backup_keep:
-        description: How many copies are kept of each period.
+        description: How many snapshots are kept of each period; `last` and `yearly` are possible too. Periods that you leave
+          out keep their defaults.
         type: dict
         default:
           hourly: 24
           daily: 7
           weekly: 4
           monthly: 12
+      elasticsearch_backup_exclude:
+        description: Patterns of indices and data streams that snapshots leave out. By default traces and all logs but the
+          audit tier, which would outlive their retention there.
+        type: list
+        elements: str
+        default:
+          - holdfast-logs-short-*
+          - holdfast-logs-long-*
+          - holdfast-traces-*
       elasticsearch_restore_time:
         description: 'Copy that the verb `restore` takes: its name, or a time (the newest copy before it); empty is the newest.
           `make restore SERVICE=elasticsearch TO=x` sets it.'
@@ -157,13 +194,27 @@ argument_specs:
         description: What is put before their names, to have them beside those that are there.
         type: str
         default: ''
+      elasticsearch_restore_cluster:
+        description: UUID of the cluster whose snapshot is restored, or `current`. Needed only if the snapshots that fit are
+          of several clusters.
+        type: str
+        default: ''
+      elasticsearch_restore_global_state:
+        description: 'Whether users, roles, API keys, templates, policies and settings are restored too: `always`, `never`,
+          or `auto` for a complete restore onto a new, unused cluster.'
+        type: str
+        choices:
+          - auto
+          - always
+          - never
+        default: auto
       elasticsearch_remove_member:
         description: Member that the verb `remove` takes out of the cluster, dead or alive; `make remove HOST=x` sets it.
         type: str
         default: remove_host | default('')
       elasticsearch_remove_drain:
-        description: Seconds within which the others have to have copies of all that it holds.
-        type: int
+        description: Time for moving its shards to the other members, such as 10h; a bare number is in seconds.
+        type: raw
         default: 3600
       elasticsearch_rotation_phase:
         description: Phase that the verb `rotate` carries out; playbooks/rotate.yml sets it.
@@ -185,9 +236,9 @@ argument_specs:
         type: bool
         default: false
       elasticsearch_rotation_drain:
-        description: Seconds within which programs have to go over to the new user; then the rotation stops, and goes on when
-          it is run again.
-        type: int
+        description: Time for applications to switch to the new user, such as 10m; a bare number is in seconds. After it the
+          rotation stops, and resumes when it is run again.
+        type: raw
         default: 600
   verify:
     short_description: Check an Elasticsearch cluster

@@ -1,10 +1,19 @@
 ---
-- name: Install the packages
+- name: Validate the Elasticsearch variables
+  ansible.builtin.import_tasks: main/validate.yml
+
+- name: Check the host, and pin the version
   holdfast.platform.packages:
     names: "{{ __elasticsearch_packages }}"
-    # Or the package sets up certificates and passwords of its own.
-    before: {/etc/elasticsearch/elasticsearch.yml: "xpack.security.autoconfiguration.enabled: false\n"}
+    before: "{{ __elasticsearch_before_packages }}"
+    pins: {elasticsearch: "{{ __elasticsearch_pin }}"}
     requires: "{{ __elasticsearch_requires }}"
+    defer: true
+  register: __elasticsearch_host
+
+- name: Install the missing packages
+  ansible.builtin.include_tasks: main/install.yml
+  when: __elasticsearch_host.missing | length > 0
 
 # It reads its files anew when they change.
 - name: Issue the certificates

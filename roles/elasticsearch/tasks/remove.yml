@@ -12,7 +12,7 @@
     - name: Let the others have what it holds
       holdfast.platform.elasticsearch_member:
         state: leaving
-        timeout: "{{ elasticsearch_remove_drain }}"
+        timeout: "{{ elasticsearch_remove_drain | holdfast.platform.typed('elasticsearch_remove_drain') }}"
       run_once: true
 
     - name: Stop it on its host

@@ -10,39 +10,71 @@
   vars:
     __elasticsearch_restoring: true
 
-- name: Bring back what the copy has
+- name: List the snapshots in check mode
+  when: ansible_check_mode
+  run_once: true
+  block:
+    - name: Refuse a preview without a cluster
+      ansible.builtin.assert:
+        that: __elasticsearch_cluster.formed
+        fail_msg: only a running cluster can read snapshots, and check mode starts none. Run the restore without --check
+        quiet: true
+
+    - name: Read the snapshots
+      holdfast.platform.elasticsearch_copies:
+        state: listed
+        repositories: "{{ __elasticsearch_repositories | list }}"
+        indices: "{{ elasticsearch_restore_indices }}"
+      module_defaults:
+        holdfast.platform.elasticsearch_copies: "{{ __elasticsearch_access }}"
+      register: __elasticsearch_listed
+
+    - name: Show the snapshots
+      ansible.builtin.debug:
+        msg: "{{ __elasticsearch_listed.snapshots | join('\n') or 'no snapshot matches' }}"
+
+- name: Restore the snapshot
   holdfast.platform.elasticsearch_copies:
     state: restored
-    repositories: "{{ elasticsearch_repositories | list }}"
+    repositories: "{{ __elasticsearch_repositories | list }}"
     copy: "{{ elasticsearch_restore_time }}"
+    cluster: "{{ elasticsearch_restore_cluster }}"
     indices: "{{ elasticsearch_restore_indices }}"
     prefix: "{{ elasticsearch_restore_prefix }}"
+    global_state: "{{ elasticsearch_restore_global_state }}"
   module_defaults:
     holdfast.platform.elasticsearch_copies: "{{ __elasticsearch_access }}"
   run_once: true
   any_errors_fatal: true
   register: __elasticsearch_restored
 
-# Users had the passwords of the copy's time.
+# The global state is as old as the snapshot.
 - name: Bring the cluster to what is declared today
   holdfast.platform.elasticsearch_state:
   module_defaults:
     holdfast.platform.elasticsearch_state: "{{ __elasticsearch_state }}"
   run_once: true
 
-# The copies of before are those of another cluster, if this one began anew.
-- name: Make the first copy
-  ansible.builtin.include_tasks: main/first_copy.yml
-  when: __elasticsearch_backups and not ansible_check_mode
+# After a partial restore the cluster gets no snapshot yet: the next restore would have two clusters to choose from.
+- name: Take a snapshot of the recovered cluster
+  holdfast.platform.elasticsearch_copies:
+    state: made
+  module_defaults:
+    holdfast.platform.elasticsearch_copies: "{{ __elasticsearch_copies }}"
+  when: __elasticsearch_backups and __elasticsearch_restored.recovered and not ansible_check_mode
+  run_once: true
 
 - name: Record what was done
   ansible.builtin.set_fact:
     recorded_figures: # noqa: var-naming[no-role-prefix]
       copy: "{{ __elasticsearch_restored.chosen.id }}"
       repository: "{{ __elasticsearch_restored.chosen.repository }}"
+      cluster: "{{ __elasticsearch_restored.cluster }}"
       rpo_seconds: "{{ (__elasticsearch_begin | float - __elasticsearch_restored.chosen.time) | round(1) }}"
       seconds: "{{ (now(utc=true).timestamp() - __elasticsearch_begin | float) | round(1) }}"
       came_back: "{{ __elasticsearch_restored.names | length }}"
+      documents: "{{ __elasticsearch_restored.documents }}"
+      global_state: "{{ __elasticsearch_restored.global_state }}"
       stayed: "{{ __elasticsearch_restored.left | length }}"
   run_once: true
 

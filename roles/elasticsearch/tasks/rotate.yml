@@ -48,7 +48,7 @@
   holdfast.platform.elasticsearch_clients:
     hosts: "{{ __elasticsearch_leaving.hosts }}"
     since: "{{ __elasticsearch_leaving.since }}"
-    timeout: "{{ elasticsearch_rotation_drain }}"
+    timeout: "{{ elasticsearch_rotation_drain | holdfast.platform.typed('elasticsearch_rotation_drain') }}"
   module_defaults:
     holdfast.platform.elasticsearch_clients: "{{ __elasticsearch_access }}"
   when: __elasticsearch_leaving.hosts | length > 0

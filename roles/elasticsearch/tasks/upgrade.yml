@@ -1,5 +1,24 @@
 ---
-# Newest packages, one member at a time, the master last. Run again, it goes on where it was cut off.
+# Newest packages that elasticsearch_version allows, one member at a time, the master last. Run again, it goes on where it was cut off.
+- name: Validate the Elasticsearch variables
+  ansible.builtin.import_tasks: main/validate.yml
+
+- name: Pin the version
+  holdfast.platform.packages:
+    names: [elasticsearch]
+    pins: {elasticsearch: "{{ __elasticsearch_pin }}"}
+    defer: true
+  any_errors_fatal: true
+  register: __elasticsearch_host
+
+- name: Refuse a preview with an outdated pin
+  ansible.builtin.assert:
+    that: __elasticsearch_host is not changed
+    fail_msg: elasticsearch_version has changed, and check mode cannot apply it. Run the site first, which upgrades nothing
+    quiet: true
+  when: ansible_check_mode
+  any_errors_fatal: true
+
 - name: Upgrade member by member
   module_defaults:
     holdfast.platform.upgrade:
@@ -14,6 +33,20 @@
         state: fetched
       any_errors_fatal: true # or the members that can would go ahead, and the cluster would have two versions
       register: __elasticsearch_due
+
+    - name: Refuse a pinned version that cannot be installed
+      ansible.builtin.assert:
+        that: __elasticsearch_target is match(__elasticsearch_pin | regex_escape ~ '([^0-9]|$)')
+        fail_msg: >-
+          nothing was upgraded: elasticsearch_version is {{ __elasticsearch_pin }}, but {{ inventory_hostname }} has {{ __elasticsearch_target }} and its
+          package repositories have no newer version that matches. Elasticsearch cannot be downgraded
+        quiet: true
+      when: __elasticsearch_pin | length > 0
+      any_errors_fatal: true
+      vars:
+        __elasticsearch_target: >-
+          {{ __elasticsearch_due.packages | select('match', 'elasticsearch ') | map('split', ' ') | map('last') | first
+          | default(__elasticsearch_host.versions.elasticsearch | default('no package')) }}
 
     # An upgrade that was killed may have left a member down, and the others without leave to replace its copies.
     - name: Run the member

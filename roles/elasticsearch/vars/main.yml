@@ -3,16 +3,24 @@
 __elasticsearch_unit: elasticsearch.service
 __elasticsearch_pki: /etc/elasticsearch/pki # it may read nothing outside of its own directory
 
+__elasticsearch_heap: "{{ elasticsearch_heap | holdfast.platform.typed('elasticsearch_heap') }}" # MiB
+__elasticsearch_open_files: "{{ elasticsearch_open_files | holdfast.platform.typed('elasticsearch_open_files') }}"
+__elasticsearch_keep: "{{ elasticsearch_backup_keep | holdfast.platform.typed('elasticsearch_backup_keep') }}"
+__elasticsearch_exclude: "{{ elasticsearch_backup_exclude | holdfast.platform.listed }}"
+__elasticsearch_pin: "{{ elasticsearch_version | default('', true) | string }}"
+
 # Without the host's own memory and limits it would not start (Elasticsearch's bootstrap checks).
 __elasticsearch_requires:
-  memory: "{{ [1024, elasticsearch_heap | int * 2] | max }}"
-  files: "{{ elasticsearch_open_files }}"
+  memory: "{{ [1024, __elasticsearch_heap * 2] | max }}"
+  files: "{{ __elasticsearch_open_files }}"
   maps: "{{ 262144 if elasticsearch_settings['node.store.allow_mmap'] | default(true) | bool else 0 }}"
 
 __elasticsearch_backup_timer: holdfast-backup-elasticsearch.timer
 __elasticsearch_exporter: prometheus-elasticsearch-exporter.service
 __elasticsearch_exported: "{{ lookup('holdfast.platform.sources', 'elasticsearch', 'metrics') | length > 0 }}"
 __elasticsearch_packages: "{{ ['elasticsearch'] + (['prometheus-elasticsearch-exporter'] if __elasticsearch_exported else []) }}"
+# Or the package sets up certificates and passwords of its own.
+__elasticsearch_before_packages: {/etc/elasticsearch/elasticsearch.yml: "xpack.security.autoconfiguration.enabled: false\n"}
 __elasticsearch_package_units: >-
   {{ {'elasticsearch': __elasticsearch_unit}
   | combine({'prometheus-elasticsearch-exporter': __elasticsearch_exporter} if __elasticsearch_exported else {}) }}
@@ -25,7 +33,7 @@ __elasticsearch_files: >-
   | combine(__elasticsearch_own_files, __elasticsearch_backup_files if __elasticsearch_backups else {}) }}
 __elasticsearch_own_files:
   /etc/elasticsearch/elasticsearch.yml: {mode: "0640", group: elasticsearch}
-  /etc/elasticsearch/jvm.options.d/holdfast.options: {when: "{{ elasticsearch_heap | int > 0 }}"}
+  /etc/elasticsearch/jvm.options.d/holdfast.options: {when: "{{ __elasticsearch_heap > 0 }}"}
   # Read anew when they change: a member that joins or leaves restarts nobody.
   /etc/elasticsearch/unicast_hosts.txt: {effect: none}
   /etc/elasticsearch/users: {mode: "0640", group: elasticsearch, effect: none}
@@ -41,14 +49,15 @@ __elasticsearch_own_files:
     {mode: "0600", content: "{{ elasticsearch_keystore | to_json }}", when: "{{ elasticsearch_keystore | length > 0 }}"}
 
 # Repositories that take copies, and the directories that members share.
+__elasticsearch_repositories: "{{ elasticsearch_repositories | holdfast.platform.elasticsearch_objects('repositories') }}"
 __elasticsearch_fixed: >-
-  {{ (elasticsearch_repositories | dict2items | selectattr('value.type', 'equalto', 'url') | map(attribute='key'))
-  + (elasticsearch_repositories | dict2items | selectattr('value.settings.readonly', 'defined')
+  {{ (__elasticsearch_repositories | dict2items | selectattr('value.type', 'equalto', 'url') | map(attribute='key'))
+  + (__elasticsearch_repositories | dict2items | selectattr('value.settings.readonly', 'defined')
      | selectattr('value.settings.readonly', 'in', [true, 'true']) | map(attribute='key')) }}
-__elasticsearch_copied: "{{ elasticsearch_repositories | difference(__elasticsearch_fixed) }}"
+__elasticsearch_copied: "{{ __elasticsearch_repositories | reject('in', __elasticsearch_fixed) | sort }}"
 __elasticsearch_backups: "{{ __elasticsearch_copied | length > 0 }}"
 __elasticsearch_shared: >-
-  {{ elasticsearch_repositories.values() | selectattr('type', 'equalto', 'fs') | map(attribute='settings.location') | select('match', '/') | unique | sort }}
+  {{ __elasticsearch_repositories.values() | selectattr('type', 'equalto', 'fs') | map(attribute='settings.location') | select('match', '/') | unique | sort }}
 
 # What fills the keystore and makes copies is the collection's own code: what is tested is what runs.
 __elasticsearch_programs: /usr/local/lib/holdfast/elasticsearch
@@ -75,9 +84,8 @@ __elasticsearch_urls: "{{ dict(__elasticsearch_names | zip(elasticsearch_members
 __elasticsearch_zones: "{{ elasticsearch_members | map(attribute='zone') | unique | sort }}"
 
 # Members that may lead. A host without a list of its own has that of the role's defaults, which has master.
-__elasticsearch_followers: >-
-  {{ lookup('holdfast.platform.of_hosts', *__elasticsearch_names, variable='elasticsearch_node_roles') | dict2items
-  | rejectattr('value', 'contains', 'master') | map(attribute='key') }}
+__elasticsearch_own_roles: "{{ lookup('holdfast.platform.of_hosts', *__elasticsearch_names, variable='elasticsearch_node_roles') }}"
+__elasticsearch_followers: "{{ __elasticsearch_own_roles | dict2items | rejectattr('value', 'contains', 'master') | map(attribute='key') }}"
 __elasticsearch_founders: "{{ __elasticsearch_names | difference(__elasticsearch_followers) }}"
 
 # What the site sets itself, what others may change of it, and what they must not.
@@ -137,22 +145,36 @@ __elasticsearch_access:
   user: "{{ elasticsearch_admin_user }}"
   password: "{{ elasticsearch_admin_password }}"
 
-# Copies of a shard lie in different zones. When one is lost, the others don't take over its share: they would run full.
+# Copies of a shard lie in different zones. When a zone fails, each other one still holds at most its share, ceil(copies / zones).
 __elasticsearch_awareness: >-
   {{ {'cluster.routing.allocation.awareness.attributes': 'zone',
       'cluster.routing.allocation.awareness.force.zone.values': __elasticsearch_zones | join(',')} if __elasticsearch_zones | length > 1 else {} }}
+__elasticsearch_objects:
+  settings: >-
+    {{ elasticsearch_cluster_settings | holdfast.platform.elasticsearch_objects('settings')
+    | holdfast.platform.unreserved('elasticsearch_cluster_settings', __elasticsearch_awareness | combine({'cluster.routing.allocation.enable': 'all'}))
+    | combine(__elasticsearch_awareness) }}
+  repositories: "{{ __elasticsearch_repositories }}"
+  snapshot_lifecycles: "{{ elasticsearch_snapshot_lifecycles | holdfast.platform.elasticsearch_objects('snapshot_lifecycles') }}"
+  lifecycles: >-
+    {{ elasticsearch_lifecycles | holdfast.platform.elasticsearch_objects('lifecycles',
+       query('holdfast.platform.documents', elasticsearch_lifecycle_files, variable='elasticsearch_lifecycle_files')) }}
+  pipelines: >-
+    {{ elasticsearch_pipelines | holdfast.platform.elasticsearch_objects('pipelines',
+       query('holdfast.platform.documents', elasticsearch_pipeline_files, variable='elasticsearch_pipeline_files')) }}
+  component_templates: >-
+    {{ elasticsearch_component_templates | holdfast.platform.elasticsearch_objects('component_templates',
+       query('holdfast.platform.documents', elasticsearch_component_template_files, variable='elasticsearch_component_template_files')) }}
+  index_templates: >-
+    {{ elasticsearch_index_templates | holdfast.platform.elasticsearch_objects('index_templates',
+       query('holdfast.platform.documents', elasticsearch_index_template_files, variable='elasticsearch_index_template_files')) }}
+  roles: "{{ elasticsearch_roles | holdfast.platform.elasticsearch_objects('roles') }}"
+  role_mappings: "{{ elasticsearch_role_mappings | holdfast.platform.elasticsearch_objects('role_mappings') }}"
 __elasticsearch_state: >-
-  {{ __elasticsearch_access | combine({
-    'settings': elasticsearch_cluster_settings
-      | holdfast.platform.unreserved('elasticsearch_cluster_settings', __elasticsearch_awareness | combine({'cluster.routing.allocation.enable': 'all'}))
-      | combine(__elasticsearch_awareness),
-    'repositories': elasticsearch_repositories, 'snapshot_lifecycles': elasticsearch_snapshot_lifecycles,
-    'lifecycles': elasticsearch_lifecycles, 'pipelines': elasticsearch_pipelines, 'component_templates': elasticsearch_component_templates,
-    'index_templates': elasticsearch_index_templates, 'roles': elasticsearch_roles, 'role_mappings': elasticsearch_role_mappings,
-    'users': lookup('holdfast.platform.elasticsearch_users', elasticsearch_users)}) }}
+  {{ __elasticsearch_access | combine(__elasticsearch_objects, {'users': lookup('holdfast.platform.elasticsearch_users', elasticsearch_users)}) }}
 
 __elasticsearch_copies: >-
-  {{ __elasticsearch_access | combine({'repositories': __elasticsearch_copied, 'keep': elasticsearch_backup_keep}) }}
+  {{ __elasticsearch_access | combine({'repositories': __elasticsearch_copied, 'keep': __elasticsearch_keep, 'exclude': __elasticsearch_exclude}) }}
 
 # It answers before it has a master, too: whether there is a cluster is asked next.
 __elasticsearch_ready:

@@ -1,0 +1,26 @@
+---
+- name: Refuse variables that cannot give a working cluster
+  ansible.builtin.assert:
+    that: __elasticsearch_problems | length == 0
+    fail_msg: "{{ __elasticsearch_problems | join('; ') }}"
+    quiet: true
+  # Evaluating the objects reads their files and checks them, before a host changes.
+  when: __elasticsearch_objects | to_json | length > 0
+  run_once: true
+  vars:
+    # A member without a list of its own has the default roles.
+    __elasticsearch_all_roles: >-
+      {{ __elasticsearch_own_roles.values() | map('holdfast.platform.listed') | flatten
+      + (['master', 'data'] if __elasticsearch_own_roles | length < __elasticsearch_names | length else []) }}
+    __elasticsearch_checks:
+      - failed: "{{ 'master' not in __elasticsearch_all_roles }}"
+        message: "elasticsearch_node_roles: no member has the role master"
+      - failed: "{{ 'data' not in __elasticsearch_all_roles and 'data_content' not in __elasticsearch_all_roles }}"
+        message: "elasticsearch_node_roles: no member has the role data or data_content, which users and all indices outside data streams need"
+      - failed: "{{ elasticsearch_version is float or __elasticsearch_pin is not match('([0-9]+([.][0-9]+){0,2})?$') }}"
+        message: 'elasticsearch_version: write a quoted version or series, such as "8.19.4" or "8.19"'
+      - failed: "{{ __elasticsearch_exclude | reject('match', '[^-, ][^, ]*$') | length > 0 or 'holdfast-verify' is match(__elasticsearch_excluded) }}"
+        message: >-
+          elasticsearch_backup_exclude: write index patterns without a leading minus, such as cache-*. None may match holdfast-verify, which tests each backup
+    __elasticsearch_excluded: "({{ __elasticsearch_exclude | map('regex_escape') | map('replace', '\\*', '.*') | join('|') }})$"
+    __elasticsearch_problems: "{{ __elasticsearch_checks | selectattr('failed') | map(attribute='message') }}"
