@@ -138,7 +138,8 @@ elasticsearch_restore_prefix: ""
 # UUID of the cluster whose snapshot is restored, or `current`. Needed only if the snapshots that fit are of several clusters.
 elasticsearch_restore_cluster: ""
 
-# Whether users, roles, API keys, templates, policies and settings are restored too: `always`, `never`, or `auto` for a complete restore onto a new, unused cluster.
+# Whether users, roles, API keys, templates, policies and settings are restored too: `always`, `never`, or `auto` for a complete restore onto a new,
+# unused cluster.
 elasticsearch_restore_global_state: auto
 
 # Removal

@@ -25,7 +25,6 @@ inputs:
   elasticsearch_users: {secret: str, roles: words, full_name: str}
 types:
   elasticsearch_heap: {type: size, unit: MiB, min: 128MiB, allow: [0]}
-  elasticsearch_open_files: {type: count, min: 1}
   elasticsearch_backup_keep: {type: map, keys: [last, yearly], values: {type: count, allow: [unlimited, -1]}}
   elasticsearch_remove_drain: {type: duration, unit: s}
   elasticsearch_rotation_drain: {type: duration, unit: s}

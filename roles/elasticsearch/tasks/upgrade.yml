@@ -1,5 +1,5 @@
 ---
-# Newest packages that elasticsearch_version allows, one member at a time, the master last. Run again, it goes on where it was cut off.
+# Newest packages that elasticsearch_version allows, one member at a time, the master last. Run again, it resumes where it was interrupted.
 - name: Validate the Elasticsearch variables
   ansible.builtin.import_tasks: main/validate.yml
 

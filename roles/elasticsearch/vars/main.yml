@@ -4,7 +4,6 @@ __elasticsearch_unit: elasticsearch.service
 __elasticsearch_pki: /etc/elasticsearch/pki # it may read nothing outside of its own directory
 
 __elasticsearch_heap: "{{ elasticsearch_heap | holdfast.platform.typed('elasticsearch_heap') }}" # MiB
-__elasticsearch_open_files: "{{ elasticsearch_open_files | holdfast.platform.typed('elasticsearch_open_files') }}"
 __elasticsearch_keep: "{{ elasticsearch_backup_keep | holdfast.platform.typed('elasticsearch_backup_keep') }}"
 __elasticsearch_exclude: "{{ elasticsearch_backup_exclude | holdfast.platform.listed }}"
 __elasticsearch_pin: "{{ elasticsearch_version | default('', true) | string }}"
@@ -12,7 +11,7 @@ __elasticsearch_pin: "{{ elasticsearch_version | default('', true) | string }}"
 # Without the host's own memory and limits it would not start (Elasticsearch's bootstrap checks).
 __elasticsearch_requires:
   memory: "{{ [1024, __elasticsearch_heap * 2] | max }}"
-  files: "{{ __elasticsearch_open_files }}"
+  files: "{{ elasticsearch_open_files }}"
   maps: "{{ 262144 if elasticsearch_settings['node.store.allow_mmap'] | default(true) | bool else 0 }}"
 
 __elasticsearch_backup_timer: holdfast-backup-elasticsearch.timer
@@ -158,16 +157,16 @@ __elasticsearch_objects:
   snapshot_lifecycles: "{{ elasticsearch_snapshot_lifecycles | holdfast.platform.elasticsearch_objects('snapshot_lifecycles') }}"
   lifecycles: >-
     {{ elasticsearch_lifecycles | holdfast.platform.elasticsearch_objects('lifecycles',
-       query('holdfast.platform.documents', elasticsearch_lifecycle_files, variable='elasticsearch_lifecycle_files')) }}
+       query('holdfast.platform.documents', elasticsearch_lifecycle_files | holdfast.platform.listed, variable='elasticsearch_lifecycle_files')) }}
   pipelines: >-
     {{ elasticsearch_pipelines | holdfast.platform.elasticsearch_objects('pipelines',
-       query('holdfast.platform.documents', elasticsearch_pipeline_files, variable='elasticsearch_pipeline_files')) }}
+       query('holdfast.platform.documents', elasticsearch_pipeline_files | holdfast.platform.listed, variable='elasticsearch_pipeline_files')) }}
   component_templates: >-
     {{ elasticsearch_component_templates | holdfast.platform.elasticsearch_objects('component_templates',
-       query('holdfast.platform.documents', elasticsearch_component_template_files, variable='elasticsearch_component_template_files')) }}
+       query('holdfast.platform.documents', elasticsearch_component_template_files | holdfast.platform.listed, variable='elasticsearch_component_template_files')) }}
   index_templates: >-
     {{ elasticsearch_index_templates | holdfast.platform.elasticsearch_objects('index_templates',
-       query('holdfast.platform.documents', elasticsearch_index_template_files, variable='elasticsearch_index_template_files')) }}
+       query('holdfast.platform.documents', elasticsearch_index_template_files | holdfast.platform.listed, variable='elasticsearch_index_template_files')) }}
   roles: "{{ elasticsearch_roles | holdfast.platform.elasticsearch_objects('roles') }}"
   role_mappings: "{{ elasticsearch_role_mappings | holdfast.platform.elasticsearch_objects('role_mappings') }}"
 __elasticsearch_state: >-

@@ -18,11 +18,12 @@
     __elasticsearch_reports: >-
       {{ ansible_play_hosts | map('extract', hostvars, '__elasticsearch_host') + __elasticsearch_outside.results | default([]) }}
     __elasticsearch_versions: "{{ __elasticsearch_reports | map(attribute='versions.elasticsearch', default='') | select | unique }}"
-    __elasticsearch_silent: "{{ __elasticsearch_outside.results | default([]) | reject('skipped') | rejectattr('versions', 'defined') | map(attribute='item') }}"
+    __elasticsearch_silent: >-
+      {{ __elasticsearch_outside.results | default([]) | rejectattr('skip_reason', 'defined') | rejectattr('versions', 'defined') | map(attribute='item') }}
     # In the middle of an upgrade, the newest one.
     __elasticsearch_package: >-
-      {{ 'elasticsearch=' ~ (__elasticsearch_versions | map('regex_findall', '[0-9]+') | map('map', 'int') | map('list') | zip(__elasticsearch_versions) | max | last)
-         if __elasticsearch_versions else 'elasticsearch' }}
+      {{ 'elasticsearch=' ~ (__elasticsearch_versions | map('regex_findall', '[0-9]+') | map('map', 'int') | map('list')
+         | zip(__elasticsearch_versions) | max | last) if __elasticsearch_versions else 'elasticsearch' }}
   block:
     - name: Refuse to guess the version of the cluster
       ansible.builtin.assert:
