@@ -163,7 +163,8 @@ __elasticsearch_objects:
        query('holdfast.platform.documents', elasticsearch_pipeline_files | holdfast.platform.listed, variable='elasticsearch_pipeline_files')) }}
   component_templates: >-
     {{ elasticsearch_component_templates | holdfast.platform.elasticsearch_objects('component_templates',
-       query('holdfast.platform.documents', elasticsearch_component_template_files | holdfast.platform.listed, variable='elasticsearch_component_template_files')) }}
+       query('holdfast.platform.documents', elasticsearch_component_template_files | holdfast.platform.listed,
+             variable='elasticsearch_component_template_files')) }}
   index_templates: >-
     {{ elasticsearch_index_templates | holdfast.platform.elasticsearch_objects('index_templates',
        query('holdfast.platform.documents', elasticsearch_index_template_files | holdfast.platform.listed, variable='elasticsearch_index_template_files')) }}

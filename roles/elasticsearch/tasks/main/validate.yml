@@ -22,5 +22,6 @@
       - failed: "{{ __elasticsearch_exclude | reject('match', '[^-, ][^, ]*$') | length > 0 or 'holdfast-verify' is match(__elasticsearch_excluded) }}"
         message: >-
           elasticsearch_backup_exclude: write index patterns without a leading minus, such as cache-*. None may match holdfast-verify, which tests each backup
-    __elasticsearch_excluded: "({{ __elasticsearch_exclude | map('replace', '.', '[.]') | map('replace', '+', '[+]') | map('replace', '*', '.*') | join('|') }})$"
+    __elasticsearch_excluded: >-
+      ({{ __elasticsearch_exclude | map('replace', '.', '[.]') | map('replace', '+', '[+]') | map('replace', '*', '.*') | join('|') }})$
     __elasticsearch_problems: "{{ __elasticsearch_checks | selectattr('failed') | map(attribute='message') }}"
