@@ -100,6 +100,14 @@ options:
     description: Values by key. What is no text is written as JSON.
     type: dict
     default: {}
+  kv_exports:
+    description:
+      - Files that C(consul kv export) wrote, each with C(file) and C(content), as P(holdfast.platform.documents#lookup)
+        returns them. Their keys are managed like those of O(kv).
+      - Keys below C(holdfast/) are skipped. A key with flags keeps them, and is never removed.
+    type: list
+    elements: dict
+    default: []
   gossip:
     description: Keys that the servers' gossip is encrypted with, the one to use first. None leaves the keyring alone.
     type: list
@@ -222,6 +230,7 @@ def main() -> None:
             "queries": {"type": "dict", "default": {}},
             "peers": {"type": "dict", "default": {}, "no_log": True},
             "kv": {"type": "dict", "default": {}},
+            "kv_exports": {"type": "list", "elements": "dict", "default": []},
             "gossip": {**NAMES, "no_log": True},
             "former_gossip": {**NAMES, "no_log": True},
             "timeout": {"type": "int", "default": 120},

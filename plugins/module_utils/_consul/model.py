@@ -19,6 +19,7 @@ from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass, field
 from typing import Any, NamedTuple
 
+from ansible_collections.holdfast.platform.plugins.module_utils._consul import entries, kv_export
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
 
 Form = Mapping[str, Any]
@@ -36,11 +37,8 @@ ENTRIES = (
     "terminating-gateway",
     "exported-services",
 )
-#: What Consul adds to an entry by itself.
-COMPUTED = frozenset(
-    "CreateIndex ModifyIndex Hash Partition Namespace Peer Precedence LegacyID LegacyMeta LegacyCreateTime "  # noqa: SIM905
-    "LegacyUpdateTime Status".split()
-)
+#: The directory of the keys that Holdfast keeps for itself.
+RESERVED = "holdfast/"
 #: Bytes of a value: a transaction takes 512 KiB, in which it is written with four letters for three bytes.
 LARGEST = 380 * 1024
 _MARK = re.compile(r" ?\[holdfast (\S+) ([0-9a-f]{12})\]$")
@@ -61,13 +59,15 @@ class Key(NamedTuple):
 @dataclass(frozen=True)
 class Wishes:
     """Everything that is declared: forms with their marks. secrets: the tokens' values by the names of their keys;
-    former: values that the site's secrets had, whose tokens go in any case; author: who wishes it, for the history."""
+    former: values that the site's secrets had, whose tokens go in any case; author: who wishes it, for the history;
+    bodies: configuration entries as they were declared, which is how they are sent."""
 
     owner: str
     forms: Mapping[Key, Form]
     secrets: Mapping[str, str] = field(default_factory=dict, repr=False)
     former: frozenset[str] = field(default=frozenset(), repr=False)
     author: str = ""
+    bodies: Mapping[Key, Form] = field(default_factory=dict)
 
 
 def digest(form: Form, length: int = 12) -> str:
@@ -105,7 +105,7 @@ def plain(key: Key, form: Form) -> tuple[Form, str]:
         return full(rest), who
     rest["Meta"] = dict(rest.get("Meta", {}))
     mark = str(rest["Meta"].pop("holdfast", ""))
-    return full(rest), mark.partition(" ")[0]
+    return entries.normalized(rest), mark.partition(" ")[0]
 
 
 def claimed(key: Key, form: Form, owner: str) -> bool:
@@ -129,18 +129,6 @@ def full(value: Any) -> Any:
     return [full(one) for one in value] if isinstance(value, (list, tuple)) else value
 
 
-def entry(said: Form) -> Form:
-    """A configuration entry as it is compared."""
-    kept = full({key: value for key, value in said.items() if key not in COMPUTED})
-    if kept.get("Kind") == "service-intentions":
-        sources = [
-            {"Type": "consul", **{key: value for key, value in source.items() if key not in COMPUTED}}
-            for source in kept.get("Sources", ())
-        ]
-        kept["Sources"] = sorted(sources, key=lambda source: str(source.get("Name")))
-    return dict(kept)
-
-
 def entry_key(form: Form) -> Key:
     """What an entry is called; there is one of the kind `mesh`, without a name."""
     return Key(form["Kind"], form.get("Name", form["Kind"]))
@@ -159,9 +147,19 @@ def text(value: Any, where: str) -> str:
     if value is None:
         raise Failed(f'{where}: has no value; write "" for an empty one')
     made = value if isinstance(value, str) else json.dumps(value, ensure_ascii=False)
-    if len(made.encode()) > LARGEST:
-        raise Failed(f"{where}: has {len(made.encode())} bytes, and Consul takes {LARGEST}")
+    if len(encoded(made)) > LARGEST:
+        raise Failed(f"{where}: has {len(encoded(made))} bytes, and Consul takes {LARGEST}")
     return made
+
+
+def encoded(value: str) -> bytes:
+    """Return the bytes of a key's value, which may be binary."""
+    return value.encode(errors="surrogateescape")
+
+
+def printable(value: str) -> str:
+    """Return a key's value with a replacement character for each byte that is not UTF-8."""
+    return encoded(value).decode(errors="replace")
 
 
 def _grants(given: Mapping[str, Any], where: str, known: Iterable[str]) -> dict[str, Any]:
@@ -211,9 +209,7 @@ def _roles(given: Mapping[str, Any]) -> Iterator[tuple[Key, Form]]:
 def _entries(given: Iterable[Any], intentions: Mapping[str, Any]) -> Iterator[tuple[Key, Form]]:
     for number, one in enumerate(given):
         where = f"config_entries[{number}]"
-        form = entry(_mapping(one, where))
-        if not form.get("Kind") or not (form.get("Name") or form["Kind"] == "mesh"):
-            raise Failed(f"{where}: needs Kind and Name, and all else as `consul config read` prints it")
+        form = entries.body(_mapping(one, where), where)
         yield entry_key(form), form
     for name, sources in intentions.items():
         where = f"intentions.{name}"
@@ -223,7 +219,7 @@ def _entries(given: Iterable[Any], intentions: Mapping[str, Any]) -> Iterator[tu
         if wrong or not sources:
             raise Failed(f"{where}.{next(iter(wrong), '')}: name who may connect, each with allow or deny")
         listed = [{"Name": source, "Action": action} for source, action in sources.items()]
-        yield Key("service-intentions", name), entry({"Kind": "service-intentions", "Name": name, "Sources": listed})
+        yield Key("service-intentions", name), {"Kind": "service-intentions", "Name": name, "Sources": listed}
 
 
 def _queries(given: Mapping[str, Any]) -> Iterator[tuple[Key, Form]]:
@@ -231,36 +227,57 @@ def _queries(given: Mapping[str, Any]) -> Iterator[tuple[Key, Form]]:
         query = _mapping(one, f"queries.{name}")
         if not isinstance(query.get("Service"), Mapping) or not query["Service"].get("Service"):
             raise Failed(f"queries.{name}: needs Service, as Consul's interface takes it: {{Service: shop}}")
+        unknown = sorted(set(full(query)) - {"Name", "Service", "DNS", "Template"})
+        if unknown:
+            raise Failed(f"queries.{name}.{unknown[0]}: cannot be declared; a query has Service, DNS and Template")
         yield Key("query", name), {**query, "Name": name}
 
 
-def _kv(given: Mapping[str, Any]) -> Iterator[tuple[Key, Form]]:
-    for name, value in given.items():
-        where = f"kv.{name}"
-        if "/" not in name.strip("/") or name.startswith("/"):
-            raise Failed(f"{where}: a key lies in a directory, as shop/limit does, and does not begin with /")
-        yield Key("kv", name), {"Value": text(value, where)}
+def _kv(given: Mapping[str, Any], exports: Iterable[Mapping[str, Any]], owner: str) -> dict[Key, Form]:
+    """Return the keys with their marks. One that has flags of its own keeps them, and so has no mark."""
+    listed = [(f"kv.{name}", name, value, 0) for name, value in given.items()]
+    listed += [
+        (f"{export['file']}: {pair.key}", *pair)
+        for export in exports
+        for pair in kv_export.pairs(export["file"], export["content"])
+        if not pair.key.startswith(RESERVED)
+    ]
+    forms: dict[Key, Form] = {}
+    origins: dict[str, str] = {}
+    for where, name, value, own_flags in listed:
+        if not name or name.startswith(("/", RESERVED)):
+            raise Failed(f"{where}: a key must not be empty or begin with / or {RESERVED}")
+        if name in origins:
+            raise Failed(f"{where}: is declared twice, also as {origins[name]}")
+        key, form = Key("kv", name), {"Value": text(value, where)}
+        origins[name] = where
+        forms[key] = {**form, "Flags": own_flags} if own_flags else marked(key, form, owner)
+    return forms
 
 
 def declared(given: Mapping[str, Any], owner: str) -> Wishes:
-    """Read what a module was told: policies, roles, tokens, config_entries, intentions, queries, kv.
+    """Read what a module was told: policies, roles, tokens, config_entries, intentions, queries, kv, kv_exports.
 
     Raises Failed that names key, what is wrong and what would be right. Values of tokens are in no message.
     """
-    forms: dict[Key, Form] = {}
+    forms = _kv(given["kv"], given.get("kv_exports", ()), owner)
+    bodies: dict[Key, Form] = {}
     parts = (
         *_policies(given["policies"]),
         *_roles(given["roles"]),
         *_entries(given["config_entries"], given["intentions"]),
         *_queries(given["queries"]),
-        *_kv(given["kv"]),
     )
     for key, form in parts:
         if key in forms:
             raise Failed(f"{key}: is declared twice")
         if key.kind in ("policy", "role") and _NAME.fullmatch(key.name) is None:
             raise Failed(f"{key}: a name has letters, digits, - and _, 128 at most")
-        forms[key] = marked(key, full(form), owner) if key.kind != "kv" else marked(key, form, owner)
+        if key.kind in ("policy", "role", "query"):
+            forms[key] = marked(key, full(form), owner)
+        else:
+            forms[key] = marked(key, entries.normalized(form), owner)
+            bodies[key] = {**form, "Meta": forms[key]["Meta"]}
     secrets: dict[str, str] = {}
     former: set[str] = set()
     for token in given["acl_tokens"]:
@@ -269,7 +286,11 @@ def declared(given: Mapping[str, Any], owner: str) -> Wishes:
         form = {"Description": name, **_grants(grants, f"tokens.{name}", grants)}
         for number, secret in enumerate(token["secrets"]):
             key = Key("token", name if not number else f"{name} ({number + 1})")
+            twin = next((other for other, value in secrets.items() if value == secret.lower()), "")
+            if twin:
+                raise Failed(f"tokens.{name}.secret: token {twin} has the same value; give each token its own secret")
             forms[key] = marked(key, form, owner)
             secrets[key.name] = secret.lower()
         former |= {secret.lower() for secret in token["former"]}
-    return Wishes(owner, forms, secrets, frozenset(former) - set(secrets.values()), str(given.get("author", "")))
+    retired = frozenset(former) - set(secrets.values())
+    return Wishes(owner, forms, secrets, retired, str(given.get("author", "")), bodies)

@@ -21,6 +21,7 @@ from ansible_collections.holdfast.platform.plugins.module_utils._consul.model im
     claimed,
     intact,
     plain,
+    printable,
 )
 
 _ORDER = {kind: number for number, kind in enumerate(("policy", "role", "token", *ENTRIES, "kv"))}
@@ -96,6 +97,6 @@ def shown(steps: Sequence[Step]) -> dict[str, str]:
 
 def _spelled(key: Key, form: Form) -> str:
     if key.kind == "kv":
-        return str(form["Value"])
+        return printable(form["Value"])
     rest = {name: value for name, value in plain(key, form)[0].items() if name not in ("Kind", "Name")}
     return json.dumps(rest, sort_keys=True, ensure_ascii=False)

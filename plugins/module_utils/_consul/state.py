@@ -12,24 +12,26 @@ from __future__ import annotations
 import base64
 import hashlib
 import json
+import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from datetime import datetime, timezone
 from typing import Any
 
-from ansible_collections.holdfast.platform.plugins.module_utils._consul import keyring
+from ansible_collections.holdfast.platform.plugins.module_utils._consul import entries, keyring
 from ansible_collections.holdfast.platform.plugins.module_utils._consul.client import Client, Refused, Unsure, path
 from ansible_collections.holdfast.platform.plugins.module_utils._consul.model import (
     ENTRIES,
     Form,
     Key,
     Wishes,
-    entry,
+    encoded,
     entry_key,
     full,
     intact,
     marked,
     plain,
+    printable,
 )
 from ansible_collections.holdfast.platform.plugins.module_utils._consul.plan import Held, Plan, Step, plan
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
@@ -39,7 +41,9 @@ OPERATIONS, BYTES = 127, 400 * 1024
 #: How many changes of keys are remembered, and how many characters of each value.
 CHANGES, SHOWN = 1000, 100
 #: How often it is read and planned, when others write at the same time or an answer was lost.
-ROUNDS = 5
+ROUNDS = 8
+#: Consul's refusals of a configuration entry that conflicts with another one.
+_CONFLICT = re.compile(r"uses a protocol|inconsistent protocols|has protocol|does not have a subset")
 _LINKS = {"Policies": "Name", "Roles": "Name", "ServiceIdentities": "ServiceName", "NodeIdentities": "NodeName"}
 
 
@@ -75,11 +79,11 @@ def read(client: Client, wishes: Wishes) -> dict[Key, Held]:
     """What Consul holds of what the site declares, or may have declared. Raises Failed."""
     found = dict(_policies(client, wishes))
     for role in client.get(path("acl/roles")) or ():
-        found[Key("role", role["Name"])] = Held(_granted(role), role["ID"])
+        found[Key("role", role["Name"])] = Held(granted(role), role["ID"])
     found.update(_tokens(client, wishes))
     for kind in dict.fromkeys((*ENTRIES, *(key.kind for key in wishes.forms if "-" in key.kind))):
         for one in client.get(path("config", kind), absent=()) or ():
-            found[entry_key(one)] = Held(entry(one), str(one["ModifyIndex"]))
+            found[entry_key(one)] = Held(entries.normalized(one), str(one["ModifyIndex"]))
     found.update(_keys(client, wishes))
     known = marked_queries(found, wishes.owner)
     if known or any(key.kind == "query" for key in wishes.forms):
@@ -106,7 +110,7 @@ def _policies(client: Client, wishes: Wishes) -> Iterator[tuple[Key, Held]]:
         yield key, Held(form, one["ID"])
 
 
-def _granted(said: Mapping[str, Any]) -> Form:
+def granted(said: Mapping[str, Any]) -> Form:
     """A role or a token as it is compared: by the names of what it links to."""
     links = {
         kind: sorted(
@@ -122,7 +126,7 @@ def _tokens(client: Client, wishes: Wishes) -> Iterator[tuple[Key, Held]]:
     names = {secret: name for name, secret in wishes.secrets.items()}
     for one in client.get(path("acl/tokens")) or ():
         secret = str(one.get("SecretID", "")).lower()
-        held = Held(_granted(one), one["AccessorID"], former=secret in wishes.former)
+        held = Held(granted(one), one["AccessorID"], former=secret in wishes.former)
         yield Key("token", names.get(secret, one["AccessorID"])), held
 
 
@@ -136,9 +140,10 @@ def _keys(client: Client, wishes: Wishes) -> Iterator[tuple[Key, Held]]:
     for key, held in remembered:
         if key == own and intact(own, held.form, wishes.owner):
             places.update(json.loads(held.form["Value"]))
-    for place in sorted(places - {own.name.partition("/")[0]}):
-        for one in client.get(path("kv", f"{place}/"), absent=(), recurse=""):
-            yield _key(one)
+    for place in sorted(places):
+        yield from map(_key, client.get(path("kv", place), absent=()))  # a key outside any directory
+        if place != own.name.partition("/")[0]:
+            yield from map(_key, client.get(path("kv", f"{place}/"), absent=(), recurse=""))
 
 
 def marked_queries(found: Mapping[Key, Held], owner: str) -> dict[str, str]:
@@ -170,7 +175,7 @@ def operation(step: Step) -> dict[str, Any]:
         "Index": int(step.held.handle) if step.held else 0,
     }
     if step.form is not None:
-        made["Value"] = base64.b64encode(step.form["Value"].encode()).decode()
+        made["Value"] = base64.b64encode(encoded(step.form["Value"])).decode()
         made["Flags"] = step.form["Flags"]
     return {"KV": made}
 
@@ -194,7 +199,7 @@ def remembered(steps: Iterable[Step], wishes: Wishes) -> list[dict[str, Any]]:
     """The entry in the history that goes with a transaction; none when it changes nothing of the site's own."""
 
     def value(one: Form | None) -> str | None:
-        return None if one is None else one["Value"][:SHOWN]
+        return None if one is None else printable(one["Value"][:SHOWN])
 
     own = (record(wishes.owner), marks(wishes.owner))
     changes = {
@@ -236,19 +241,39 @@ def _write_query(client: Client, step: Step) -> None:
     client.write("DELETE" if body is None else "PUT" if step.held else "POST", where, body)
 
 
+def _write_entry(client: Client, step: Step, wishes: Wishes) -> None:
+    index = step.held.handle if step.held else "0"
+    if step.form is None:
+        done = client.write("DELETE", path("config", *step.key), cas=index)
+    else:
+        done = client.write("PUT", path("config"), wishes.bodies[step.key], cas=index)
+    if done is False:
+        raise Unsure("somebody else has changed it meanwhile")
+
+
 def carry_out(client: Client, steps: Sequence[Step], wishes: Wishes) -> None:
-    """Make the changes. Raises Unsure when it has to be read and planned anew, Failed when Consul refuses one."""
+    """Make the changes. Raises Unsure when it has to be read and planned anew, Failed when Consul refuses one.
+
+    Consul validates each configuration entry against the others. One that conflicts waits for the next round, since a
+    later step may change or remove the other entry.
+    """
+    conflicts = []
     for step in steps:
-        if step.key.kind in ("policy", "role", "token"):
-            _write_acl(client, step, wishes)
-        elif step.key.kind == "query":
-            _write_query(client, step)
-        elif step.key.kind != "kv":
-            index = step.held.handle if step.held else "0"
-            where = path("config") if step.form else path("config", *step.key)
-            done = client.write("PUT" if step.form else "DELETE", where, step.form, cas=index)
-            if done is False:
-                raise Unsure(f"{step.key}: somebody else has changed it meanwhile")
+        try:
+            if step.key.kind in ("policy", "role", "token"):
+                _write_acl(client, step, wishes)
+            elif step.key.kind == "query":
+                _write_query(client, step)
+            elif step.key.kind != "kv":
+                _write_entry(client, step, wishes)
+        except Refused as refusal:
+            raise Failed(f"{step.words}: {refusal}") from refusal
+        except Unsure as error:
+            if not _CONFLICT.search(str(error)):
+                raise Unsure(f"{step.words}: {error}") from error
+            conflicts.append(f"{step.words}: {error.__cause__}")
+    if conflicts:
+        raise Unsure("; ".join(conflicts))
     # The record of directories names each as long as it has keys of the site: new ones before, old ones after.
     own = record(wishes.owner)
     keys = [step for step in steps if step.key.kind == "kv"]
@@ -270,7 +295,7 @@ def reconcile(client: Client, wishes: Wishes) -> Plan:
     unsure = ""
     for _ in range(ROUNDS):
         if not now.steps:
-            return done
+            break
         try:
             carry_out(client, now.steps, wishes)
         except Unsure as error:
@@ -284,7 +309,9 @@ def reconcile(client: Client, wishes: Wishes) -> Plan:
                 f"Consul holds it in another way than it is declared: {wrong}. Declare it as Consul prints it "
                 "(`consul config read`), or look who else writes it"
             )
-    raise Failed(f"others write the same at the same time; run it again: {unsure}")
+    if now.steps:
+        raise Failed(f"Consul did not accept a change in {ROUNDS} attempts: {unsure}")
+    return done
 
 
 def join(client: Client, peers: Mapping[str, str], *, check: bool) -> list[str]:

@@ -11,7 +11,7 @@ from typing import Any
 
 import pytest
 
-from ansible_collections.holdfast.platform.plugins.module_utils._consul import model
+from ansible_collections.holdfast.platform.plugins.module_utils._consul import entries, model
 from ansible_collections.holdfast.platform.plugins.module_utils._consul.model import Key
 from ansible_collections.holdfast.platform.plugins.module_utils._consul.plan import Held, Step, plan, shown
 from ansible_collections.holdfast.platform.plugins.module_utils._consul.state import (
@@ -51,6 +51,10 @@ EVERYTHING: dict[str, Any] = {
 
 def wishes(owner: str = "north", **given: Any) -> model.Wishes:
     return model.declared({**NOTHING, **given}, owner)
+
+
+def export(*items: dict[str, Any]) -> dict[str, Any]:
+    return {"kv_exports": [{"file": "a.json", "content": list(items)}]}
 
 
 def held(declared: model.Wishes) -> dict[Key, Held]:
@@ -168,7 +172,7 @@ def test_empty_values_are_those_that_were_never_set() -> None:
     }
     key = Key("service-intentions", "db")
     declared = wishes(intentions=EVERYTHING["intentions"]).forms[key]
-    assert model.marked(key, model.entry(said), "north") == declared
+    assert model.marked(key, entries.normalized(said), "north") == declared
 
 
 @pytest.mark.parametrize(
@@ -184,8 +188,19 @@ def test_empty_values_are_those_that_were_never_set() -> None:
         ({"intentions": {"db": {"web": "yes"}}}, "intentions.db.web: name who may connect, each with allow or deny"),
         ({"intentions": {"db": {}}}, "intentions.db.: name who may connect"),
         ({"queries": {"db": {"Service": "db"}}}, "queries.db: needs Service, as Consul's interface takes it"),
-        ({"kv": {"limit": 1}}, "kv.limit: a key lies in a directory"),
-        ({"kv": {"/shop/limit": 1}}, "kv./shop/limit: a key lies in a directory"),
+        ({"queries": {"db": {"Service": {"Service": "db"}, "Token": "x"}}}, "queries.db.Token: cannot be declared"),
+        ({"kv": {"holdfast/limit": 1}}, "kv.holdfast/limit: a key must not be empty or begin with / or holdfast/"),
+        ({"kv": {"/shop/limit": 1}}, "kv./shop/limit: a key must not"),
+        ({"kv_exports": [{"file": "a.json", "content": {"a": 1}}]}, "a.json: not an export"),
+        (export({"Key": "a"}), "a.json: item 1 has no `key`"),
+        (export({"key": "a", "value": "not base64"}), "a.json: a: value is missing or not base64"),
+        (export({"key": "a", "value": "", "flags": -1}), "a.json: a: flags must be"),
+        (export({"key": "a", "value": "", "namespace": "team"}), "a.json: a: namespaces"),
+        ({**export({"key": "a", "value": ""}), "kv": {"a": 1}}, "a.json: a: is declared twice, also as kv.a"),
+        (
+            {"acl_tokens": [*EVERYTHING["acl_tokens"], {**EVERYTHING["acl_tokens"][0], "name": "till"}]},
+            "tokens.till.secret: token shop has the same value",
+        ),
         ({"kv": {"shop/limit": None}}, 'kv.shop/limit: has no value; write ""'),
         ({"kv": {"shop/limit": "x" * 400000}}, "kv.shop/limit: has 400000 bytes"),
         (
@@ -211,6 +226,13 @@ def test_keys_go_in_transactions_that_consul_takes() -> None:
     }
     gone = operation(Step(Key("kv", "shop/0000"), None, Held({"Value": "x", "Flags": 1}, "17")))
     assert gone == {"KV": {"Verb": "delete-cas", "Key": "shop/0000", "Index": 17}}
+
+
+def test_an_export_keeps_its_bytes_and_flags() -> None:
+    items = [{"key": "a", "flags": 42, "value": "/wD+"}, {"key": "holdfast/south/directories", "value": ""}]
+    (step,) = plan(wishes(**export(*items)), {}).steps
+    assert operation(step)["KV"] == {"Verb": "cas", "Key": "a", "Index": 0, "Value": "/wD+", "Flags": 42}
+    assert shown([step])["after"].encode()
 
 
 def test_the_history_says_who_and_what() -> None:
