@@ -6,6 +6,12 @@
       holdfast.platform.packages:
         names: [dnsmasq-base]
 
+    # Until the forwarder runs, lookups are refused at once and go on to the next name server.
+    - name: Put the forwarder first in /etc/resolv.conf
+      holdfast.platform.consul_resolver:
+        address: "{{ consul_names_address }}"
+      register: __consul_names_host
+
     - name: Apply the configuration
       holdfast.platform.bundle:
         name: consul_names
@@ -14,9 +20,9 @@
         validate: [[/usr/sbin/dnsmasq, --test, --conf-file=/etc/holdfast/consul_names/dnsmasq.conf]]
       register: __consul_names_bundle
 
-    - name: Run it
+    - name: Run the forwarder
       holdfast.platform.member:
         service: consul_names
-        units: ["{{ __consul_names_unit }}"]
+        units: ["{{ __consul_names_unit }}", "{{ __consul_names_watch }}"]
         effects: "{{ __consul_names_bundle.effects }}"
         bundles: [consul_names]

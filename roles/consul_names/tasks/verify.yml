@@ -1,6 +1,6 @@
 ---
-# Consul's servers have a name of their own.
-- name: Look up a name
-  ansible.builtin.command: getent ahostsv4 consul.service.consul
-  changed_when: false
+- name: Resolve the name of Consul's servers
+  holdfast.platform.consul_resolver:
+    address: "{{ consul_names_address }}"
+    state: verified
   when: consul_names_servers | length > 0

@@ -1,0 +1,82 @@
+# Copyright: (c) 2026, Holdfast contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Keep the DNS forwarder for Consul first in /etc/resolv.conf.
+
+The module `consul_resolver` uses this file, and hosts run it as a script whenever /etc/resolv.conf changes. So it
+imports only the standard library.
+"""
+
+from __future__ import annotations
+
+import sys
+from pathlib import Path
+
+FILE = Path("/etc/resolv.conf")
+#: The name servers that systemd-resolved uses, the global ones first.
+UPSTREAMS = Path("/run/systemd/resolve/resolv.conf")
+
+
+def is_resolved(file: Path = FILE) -> bool:
+    """Tell whether the file is a link to one of systemd-resolved's."""
+    return file.is_symlink() and file.resolve().parent.parts[-2:] in (("systemd", "resolve"), ("lib", "systemd"))
+
+
+def lines(file: Path) -> list[str]:
+    """Return the lines of a file; none if it is missing."""
+    try:
+        return file.read_text(encoding="utf-8", errors="surrogateescape").splitlines()
+    except FileNotFoundError:
+        return []
+
+
+def is_first(address: str, file: Path) -> bool:
+    """Tell whether the address is the first name server of the file."""
+    servers = [words[1] for words in map(str.split, lines(file)) if words[:1] == ["nameserver"] and words[1:]]
+    return servers[:1] == [address]
+
+
+def put_first(address: str, file: Path = FILE, *, check: bool = False) -> bool:
+    """Make the address the first name server, and return whether the file changed. A link is left to its owner."""
+    if file.is_symlink() or is_first(address, file):
+        return False
+    if not check:
+        rest = [line for line in lines(file) if line.split()[:2] != ["nameserver", address]]
+        draft = file.with_name(f".{file.name}.holdfast")
+        draft.write_text("\n".join([f"nameserver {address}", *rest, ""]), encoding="utf-8", errors="surrogateescape")
+        draft.chmod(0o644)
+        draft.replace(file)
+    return True
+
+
+def obstacles(address: str, file: Path = FILE) -> list[str]:
+    """Return the problems of the file that only the host's administrator can correct."""
+    found = []
+    if any(words[:1] == ["options"] and "rotate" in words for words in map(str.split, lines(file))):
+        found.append(
+            f"{file} has `options rotate`, so some lookups of names below consul go to other name servers and fail. "
+            "Remove the option"
+        )
+    if file.is_symlink() and not is_resolved(file) and not is_first(address, file):
+        found.append(
+            f"{file} is a link to {file.resolve()}, where {address} is not the first name server. Configure this "
+            "address in the software that writes the file"
+        )
+    return found
+
+
+def problems(address: str, file: Path = FILE, upstreams: Path = UPSTREAMS) -> list[str]:
+    """Return everything that keeps lookups from reaching the address."""
+    found = obstacles(address, file)
+    if is_resolved(file) and not is_first(address, upstreams):
+        found.append(
+            f"{address} is not the first global name server of systemd-resolved. Run the site with the tag "
+            "consul_names, and move servers that `DNS=` in resolved.conf names to a network interface"
+        )
+    if not file.is_symlink() and not is_first(address, file):
+        found.append(f"{file} does not begin with `nameserver {address}`. Run the site with the tag consul_names")
+    return found
+
+
+if __name__ == "__main__":
+    put_first(sys.argv[1])
