@@ -27,7 +27,7 @@ options:
   state:
     description:
       - V(prepared) fetches the copy and checks it.
-      - V(restored) lets the cluster take its state, today's management token in, and all sessions end.
+      - V(restored) restores it and ends all sessions. Today's tokens, roles and policies stay as they are.
     type: str
     choices: [prepared, restored]
     required: true
@@ -39,6 +39,12 @@ options:
     description: The copy, as M(holdfast.platform.restic) has chosen it.
     type: dict
     required: true
+  named:
+    description:
+      - Whether somebody chose the backup by ID or time. If not, V(prepared) fails when the repositories hold backups of
+        more than one cluster.
+    type: bool
+    default: true
   token:
     description: A word for this restore, for the name of the file with what was there before.
     type: str
@@ -71,19 +77,26 @@ aside:
   description: Where the state of before is kept.
   type: str
   returned: with O(state=restored)
+counts:
+  description:
+    - The C(keys) and C(services) that the cluster has after the restore, C(tokens_kept) from before it, and
+      C(tokens_returned), undeclared ones which only the backup had.
+  type: dict
+  returned: with O(state=restored)
 sessions:
   description: How many sessions were ended.
   type: int
   returned: with O(state=restored)
 """
 
+import shutil
 from pathlib import Path
 from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
 
 from ansible_collections.holdfast.platform.plugins.module_utils._cluster.alone import restoring
-from ansible_collections.holdfast.platform.plugins.module_utils._consul import founding
+from ansible_collections.holdfast.platform.plugins.module_utils._consul import credentials, founding, lineage
 from ansible_collections.holdfast.platform.plugins.module_utils._consul import restore as rules
 from ansible_collections.holdfast.platform.plugins.module_utils._consul.client import ACCESS
 from ansible_collections.holdfast.platform.plugins.module_utils._consul.cluster import Access
@@ -92,10 +105,25 @@ from ansible_collections.holdfast.platform.plugins.module_utils._consul.snapshot
 from ansible_collections.holdfast.platform.plugins.module_utils._copies import restic
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed, run
 
+COUNTS = ("keys", "services", "tokens_kept", "tokens_returned")
 
-def restored(given: dict[str, Any], place: Path, aside: Path) -> int:
-    """Put the copy's state in place of what is there; how many sessions ended."""
-    access = Access(given["ca"], given["tokens"])
+
+def refuse_ambiguity(settings: restic.Settings) -> None:
+    """Raise Failed if the repositories that answer hold backups of more than one cluster."""
+    listed = [found for found in restic.all_copies(settings).values() if not isinstance(found, str)]
+    backups = [backup for found in listed for backup in found]
+
+    def describe(backup: restic.Copy) -> dict[str, Any]:
+        return dict(restic.described(settings, backup)["figures"])
+
+    if reason := lineage.ambiguity(backups, describe):
+        raise Failed(f"Nothing was restored: {reason}")
+
+
+def restored(module: AnsibleModule, place: Path, aside: Path) -> dict[str, Any]:
+    """Restore the fetched backup, and return what came back."""
+    given = module.params
+    access, today = Access(given["ca"], given["tokens"]), given["tokens"][0]
     founding.wait(given["members"], access, given["timeout"])
     with access.client(list(given["members"].values()), timeout=600) as client:
         # A restore that was cut off has left the tokens of the copy's time.
@@ -103,10 +131,20 @@ def restored(given: dict[str, Any], place: Path, aside: Path) -> int:
         founding.enter(client, [*given["tokens"], then])
         if not aside.exists():
             rules.keep(client, aside)
-        rules.restore(client, place / SNAPSHOT)
-        sessions = rules.settle(client, given["tokens"][0], then, given["timeout"])
+        rules.admit(client, today, then, given["timeout"])
+        acls = credentials.save(client, place / "credentials.json")
+        rules.restore(client, place / SNAPSHOT, today, then, given["timeout"])
+        lost, returned = credentials.reapply(client, acls)
+        counts = {**rules.count(client), "tokens_kept": len(acls["token"]), "tokens_returned": len(returned)}
+        sessions = rules.end_sessions(client)
         rules.renew(client)
-        return sessions
+    counts["tokens_kept"] -= sum(1 for one in lost if one.startswith("token "))
+    if lost:
+        module.warn(f"Consul did not accept these again after the restore; recreate them: {', '.join(lost)}")
+    if returned:
+        module.warn(f"The backup brought back these tokens; delete any that were revoked: {', '.join(returned)}")
+    shutil.rmtree(place)  # it holds tokens
+    return {"counts": counts, "sessions": sessions}
 
 
 def main() -> None:
@@ -116,6 +154,7 @@ def main() -> None:
             "state": {"type": "str", "choices": ["prepared", "restored"], "required": True},
             "settings": {"type": "path", "required": True},
             "copy": {"type": "dict", "required": True},
+            "named": {"type": "bool", "default": True},
             "token": {"type": "str", "required": True, "no_log": False},
             "timeout": {"type": "int", "default": 120},
         },
@@ -128,11 +167,14 @@ def main() -> None:
         aside = settings.home / f"before-{given['token']}.snap"
         with restoring("consul"):
             if given["state"] == "prepared":
+                if not given["named"]:
+                    refuse_ambiguity(settings)
                 manifest = restic.fetch(settings, copy, place)
                 run(["/usr/local/bin/consul", "snapshot", "inspect", str(place / SNAPSHOT)])
                 module.exit_json(changed=False, figures=manifest["figures"])
-            sessions = 0 if module.check_mode else restored(given, place, aside)
-            module.exit_json(changed=True, aside=str(aside), sessions=sessions)
+            if module.check_mode:
+                module.exit_json(changed=True, aside=str(aside), counts=dict.fromkeys(COUNTS, 0), sessions=0)
+            module.exit_json(changed=True, aside=str(aside), **restored(module, place, aside))
     except (Failed, restic.BackupError) as error:
         module.fail_json(msg=str(error))
 

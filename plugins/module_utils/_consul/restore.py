@@ -9,8 +9,8 @@ Sessions go, with the locks that they hold, for nobody knows them any more.
 
 from __future__ import annotations
 
-import contextlib
 import json
+import uuid
 from collections.abc import Sequence
 from pathlib import Path
 
@@ -25,6 +25,9 @@ from ansible_collections.holdfast.platform.plugins.module_utils._consul.client i
 from ansible_collections.holdfast.platform.plugins.module_utils._consul.founding import MANAGEMENT
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
 from ansible_collections.holdfast.platform.plugins.module_utils._host.wait import REAL, Clock, until
+
+#: A key that is written just before a restore. The restore has happened when its value is gone.
+MARKER = "holdfast/restore"
 
 
 def access(file: Path) -> str:
@@ -54,31 +57,55 @@ def keep(client: Client, file: Path, clock: Clock = REAL) -> None:
     file.write_bytes(found)
 
 
-def restore(client: Client, snapshot: Path) -> None:
-    """Let the cluster take the copy's state. An answer that was lost is no matter: it can be done again."""
-    with contextlib.suppress(Unsure):
+def restore(client: Client, snapshot: Path, today: str, then: str, seconds: float, *, clock: Clock = REAL) -> None:
+    """Restore the snapshot, and confirm that the cluster has it and accepts today's management token.
+
+    then: the token that came with the snapshot. The request is sent once, also if its answer is lost. Raises Failed.
+    """
+    marker, unsure = str(uuid.uuid4()), ""
+    client.write("PUT", path("kv", MARKER), json.dumps(marker).encode())
+    try:
         client.write("PUT", path("snapshot"), snapshot.read_bytes())
-        return
-    client.write("PUT", path("snapshot"), snapshot.read_bytes())
+    except Unsure as error:
+        unsure = f": {error}"
+
+    def look() -> str:
+        admit(client, today, then, seconds, clock)
+        try:
+            return "it has its previous state" if client.get(path("kv", MARKER), raw="") == marker else ""
+        except (Refused, Unreachable) as error:  # it is loading the snapshot
+            return str(error)
+
+    if reason := until(look, seconds, 0.5, clock):
+        raise Failed(f"Consul did not restore the snapshot, {reason}{unsure}")
 
 
-def settle(client: Client, today: str, then: str, seconds: float = 60, clock: Clock = REAL) -> int:
-    """Let today's management token in, by the one that came with the copy, and end all sessions; how many."""
+def admit(client: Client, today: str, then: str, seconds: float, clock: Clock = REAL) -> None:
+    """Make the cluster accept today's management token, with the snapshot's token if necessary. Raises Failed."""
 
     def attempt() -> str:
         try:
-            return "" if cluster.admitted(client, [today, then]) else "it takes neither today's token nor the copy's"
-        except (Refused, Unreachable) as error:  # it reads its new data
+            if not cluster.admitted(client, [today, then]):
+                return "it accepts neither that nor the token of the backup"
+            if client.token != today:
+                body = {"SecretID": today, "Description": "holdfast-management", "Policies": [{"ID": MANAGEMENT}]}
+                client.write("PUT", path("acl/token"), body)
+            return "" if cluster.admitted(client, [today]) else "it is refused"
+        except (Refused, Unreachable, Unsure) as error:  # it is loading the snapshot
             return str(error)
 
     if reason := until(attempt, seconds, 0.5, clock):
-        raise Failed(f"the restored cluster lets nobody in: {reason}")
-    if client.token != today:
-        body = {"SecretID": today, "Description": "holdfast-management", "Policies": [{"ID": MANAGEMENT}]}
-        with contextlib.suppress(Unsure):
-            client.write("PUT", path("acl/token"), body)
-        if reason := until(lambda: "" if cluster.admitted(client, [today]) else "it is refused", seconds, 0.5, clock):
-            raise Failed(f"the restored cluster does not take today's management token: {reason}")
+        raise Failed(f"the cluster does not accept today's management token: {reason}")
+
+
+def count(client: Client) -> dict[str, int]:
+    """Count the keys and services that the cluster has."""
+    keys = client.get(path("kv/"), absent=(), keys="")
+    return {"keys": len(keys), "services": len(client.get(path("catalog/services")))}
+
+
+def end_sessions(client: Client) -> int:
+    """Destroy all sessions, and return their number."""
     sessions: Sequence[dict[str, str]] = client.get(path("session/list")) or ()
     for session in sessions:
         client.write("PUT", path("session/destroy", session["ID"]))

@@ -9,6 +9,7 @@ How the server is reached stands in CONSUL_* variables. Only the leader makes a 
 
 from __future__ import annotations
 
+import contextlib
 import json
 import os
 import ssl
@@ -24,15 +25,15 @@ SNAPSHOT = "consul.snap"
 ACCESS = "access.json"
 
 
-def leader(url: str, ca: str) -> str:
-    """Where the leader is, as `address:port`; empty when nobody leads. Raises SystemExit without an answer."""
+def get(url: str, ca: str) -> Any:
+    """Return the JSON that a server answers to a request without a token. Raises SystemExit without an answer."""
     handlers = (
         urllib.request.ProxyHandler({}),
         urllib.request.HTTPSHandler(context=ssl.create_default_context(cafile=ca)),
     )
     try:
-        with urllib.request.build_opener(*handlers).open(f"{url}/v1/status/leader", timeout=10) as answer:
-            return str(json.load(answer))
+        with urllib.request.build_opener(*handlers).open(url, timeout=10) as answer:
+            return json.load(answer)
     except (OSError, ValueError) as error:
         raise SystemExit(f"{url} does not answer: {error}") from error
 
@@ -75,11 +76,16 @@ def figures(inspected: dict[str, Any]) -> dict[str, Any]:
 def main() -> int:
     """Write the snapshot, and the token that lets one into what is restored from it: tokens are those of its time."""
     place, here = Path(sys.argv[-1]), os.environ
-    if leader(here["CONSUL_HTTP_ADDR"], here["CONSUL_CACERT"]) != here["CONSUL_SERVER"]:
+    api, ca = f"{here['CONSUL_HTTP_ADDR']}/v1", here["CONSUL_CACERT"]
+    if get(f"{api}/status/leader", ca) != here["CONSUL_SERVER"]:
         return NOT_MY_TURN
     os.umask(0o077)
     save(place / SNAPSHOT)
-    print(json.dumps(figures(json.loads(ask("consul", "snapshot", "inspect", "-format=json", str(place / SNAPSHOT))))))
+    found = figures(json.loads(ask("consul", "snapshot", "inspect", "-format=json", str(place / SNAPSHOT))))
+    # The trust domain is the cluster's ID, which a restore brings back. A backup without it is still a backup.
+    with contextlib.suppress(SystemExit):
+        found["cluster"] = get(f"{api}/connect/ca/roots", ca)["TrustDomain"].partition(".")[0]
+    print(json.dumps(found))
     (place / ACCESS).write_text(json.dumps({"token": here["CONSUL_HTTP_TOKEN"]}), encoding="utf-8")
     return 0
 

@@ -27,6 +27,7 @@
     - name: Fetch and check the copy
       holdfast.platform.consul_restore:
         state: prepared
+        named: "{{ consul_restore_time | length > 0 }}"
       run_once: true
       register: __consul_prepared
 
@@ -50,6 +51,7 @@
       holdfast.platform.consul_restore:
         state: restored
       run_once: true
+      register: __consul_restored
 
     - name: Bring the cluster to what is declared today
       holdfast.platform.consul_state:
@@ -66,7 +68,13 @@
       outage_seconds: "{{ (now(utc=true).timestamp() - __consul_outage | float) | round(1) }}"
       index: "{{ __consul_prepared.figures.index }}"
       bytes: "{{ __consul_prepared.figures.bytes }}"
-      keys: "{{ __consul_prepared.figures['keys'] }}"
+      cluster: "{{ __consul_prepared.figures.cluster | default('') }}"
+      keys_in_backup: "{{ __consul_prepared.figures['keys'] }}"
+      keys: "{{ __consul_restored.counts['keys'] }}"
+      services: "{{ __consul_restored.counts.services }}"
+      tokens_kept: "{{ __consul_restored.counts.tokens_kept }}"
+      tokens_returned: "{{ __consul_restored.counts.tokens_returned }}"
+      sessions_ended: "{{ __consul_restored.sessions }}"
   run_once: true
 
 - name: Say what was done

@@ -1,0 +1,34 @@
+# Copyright: (c) 2026, Holdfast contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The newest backup is taken unasked only if all are of one cluster."""
+
+from __future__ import annotations
+
+import pytest
+
+from ansible_collections.holdfast.platform.plugins.module_utils._consul.lineage import ambiguity
+from ansible_collections.holdfast.platform.plugins.module_utils._copies.restic import Copy
+
+
+@pytest.mark.parametrize(
+    ("clusters", "indices", "previous"),
+    [
+        ("a", [5], None),
+        ("aaaaa", [1, 2, 3, 4, 5], None),
+        ("aaab", [1, 2, 3, 4], 2),
+        ("abbbb", [9, 1, 2, 3, 4], 0),
+        ("--aa", [1, 2, 3, 4], None),
+        ("--bb", [8, 9, 1, 2], 1),
+        ("aaa-", [1, 2, 3, 4], None),
+        ("---", [1, 2, 3], None),
+    ],
+)
+def test_backups_of_two_clusters_are_noticed(clusters: str, indices: list[int], previous: int | None) -> None:
+    """Each letter is the cluster of one backup; a dash is a backup that names none."""
+    backups = [Copy("store", str(number) * 8, number) for number in range(len(clusters))]
+    about = [
+        {"index": i, "keys": 1} | ({} if c == "-" else {"cluster": c}) for c, i in zip(clusters, indices, strict=True)
+    ]
+    reason = ambiguity(backups[::-1], lambda backup: about[int(backup.time)])
+    assert f"TO={str(previous) * 8}" in reason if previous is not None else reason == ""
