@@ -14,7 +14,8 @@ description:
   - Takes the site's services on this host whose descriptor has C(login) or C(probe). The port is where programs log in.
   - Each has a check every 10 seconds, C(probe) over HTTPS. Where there is none, or it wants a password, the port has to
     take connections.
-  - Services of one's own come on top, and count when both have a name.
+  - Services of one's own come on top, and count when both have a name. Their checks start as passing, unless
+    they have C(status) or C(ttl).
 options:
   _terms:
     description: Services of one's own by name, as Consul defines them.
@@ -26,7 +27,7 @@ options:
     type: dict
     required: true
   token:
-    description: The token that registers them, where the agent has none for that.
+    description: The token that registers them.
     type: str
     default: ""
 """
@@ -83,7 +84,23 @@ class LookupModule(LookupBase):
         except InvalidError as error:
             raise AnsibleError(str(error)) from error
         token = {"token": self.get_option("token")} if self.get_option("token") else {}
-        return [[{"name": name, **token, **given} for name, given in sorted({**found, **terms[0]}.items())]]
+        found |= {name: starting_healthy(given) for name, given in terms[0].items()}
+        return [[{"name": name, **token, **given} for name, given in sorted(found.items())]]
+
+
+def starting_healthy(service: Mapping[str, Any]) -> dict[str, Any]:
+    """Let checks pass until their first result. Consul starts them as critical, so each restart of an agent would take
+    its services out of DNS for up to one interval. The agent remembers the state of a TTL check."""
+
+    def passing(check: Any) -> Any:
+        return {"status": "passing", **check} if isinstance(check, Mapping) and "ttl" not in check else check
+
+    found = dict(service)
+    if found.get("check"):
+        found["check"] = passing(found["check"])
+    if isinstance(found.get("checks"), list):
+        found["checks"] = [passing(check) for check in found["checks"]]
+    return found
 
 
 def offer(service: services_catalogue.Service, host: Mapping[str, str], ports: Mapping[str, int]) -> dict[str, Any]:

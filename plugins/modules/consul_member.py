@@ -7,14 +7,14 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: consul_member
-short_description: Form a Consul cluster, or take a server out of it
+short_description: Form a Consul cluster, or take a server or an agent out of it
 version_added: 0.1.0
 author:
   - Holdfast founders (@holdfast)
 description:
   - With O(state=formed), called on all servers of a new cluster at once, they begin together. A server that knows of a
     cluster is left as it is.
-  - With O(state=absent) the others forget a server that was stopped or is dead.
+  - With O(state=absent) the others forget a server or an agent that was stopped or is dead.
 extends_documentation_fragment:
   - holdfast.platform.consul
 attributes:
@@ -26,9 +26,14 @@ attributes:
     description: There is nothing to compare.
 options:
   name:
-    description: The server.
+    description: The server or agent.
     type: str
     required: true
+  kind:
+    description: What O(state=absent) removes. With V(agent), the name of a server changes nothing.
+    type: str
+    choices: [server, agent]
+    default: server
   state:
     description: What is to be.
     type: str
@@ -104,11 +109,22 @@ def remove(given: dict[str, Any], access: cluster.Access, *, check: bool) -> dic
     return {"changed": changed, "leader": reading.leader, "servers": servers}
 
 
+def remove_agent(given: dict[str, Any], access: cluster.Access, *, check: bool) -> dict[str, Any]:
+    reading = cluster.read(given["members"], access)
+    if reading.error:
+        raise Failed(f"{given['name']} was not removed: {reading.error}")
+    with access.client([url for name, url in given["members"].items() if name not in reading.silent], 30) as client:
+        cluster.admitted(client, access.tokens)
+        changed = leaving.remove_agent(client, given["name"], given["timeout"], check_only=check)
+    return {"changed": changed, "leader": reading.leader, "servers": sorted(reading.servers)}
+
+
 def main() -> None:
     module = AnsibleModule(
         argument_spec={
             **ACCESS,
             "name": {"type": "str", "required": True},
+            "kind": {"type": "str", "choices": ["server", "agent"], "default": "server"},
             "state": {"type": "str", "choices": ["formed", "absent"], "required": True},
             "unit": {"type": "str", "default": "consul.service"},
             "timeout": {"type": "int", "default": 120},
@@ -116,7 +132,7 @@ def main() -> None:
         supports_check_mode=True,
     )
     given = module.params
-    act = form if given["state"] == "formed" else remove
+    act = form if given["state"] == "formed" else {"server": remove, "agent": remove_agent}[given["kind"]]
     try:
         module.exit_json(**act(given, cluster.Access(given["ca"], given["tokens"]), check=module.check_mode))
     except Failed as error:

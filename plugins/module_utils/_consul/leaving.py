@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""How a server is taken out of a Consul cluster for good. One that comes back never leaves: that would cost a vote."""
+"""Remove a server or an agent from a Consul cluster. A server that restarts never leaves: that would cost a vote."""
 
 from __future__ import annotations
 
@@ -54,4 +54,26 @@ def leave(client: Client, name: str, seconds: float = 60, clock: Clock = REAL) -
         return False
     if reason := until(look, seconds, 1, clock):
         raise Failed(f"{reason}. Does it still run? Stop it, and run this again")
+    return True
+
+
+def remove_agent(client: Client, name: str, seconds: float, *, check_only: bool = False, clock: Clock = REAL) -> bool:
+    """Remove a stopped agent from the gossip pool and the catalog. Returns whether it was known; a server is not."""
+
+    def members() -> dict[str, str]:
+        return {one["Name"]: one["Tags"].get("role", "") for one in client.get(path("agent/members"))}
+
+    def look() -> str:
+        with contextlib.suppress(Refused, Unsure):  # the result is read back below
+            if name in members():
+                client.write("PUT", path("agent/force-leave", name), prune="")
+            client.write("PUT", path("catalog/deregister"), {"Node": name})
+        clock.sleep(2)  # an agent that still runs objects within this time
+        known = name in members() or client.get(path("catalog/node", name))
+        return f"Consul still lists {name}" if known else ""
+
+    if members().get(name) != "node":
+        return False
+    if not check_only and (reason := until(look, seconds, 1, clock)):
+        raise Failed(f"{reason}. If its agent still runs, stop it and run this again")
     return True

@@ -71,6 +71,9 @@ consul_peers: {}
 # Values by key. What is no text is written as JSON.
 consul_kv: {}
 
+# Files that `consul kv export` wrote, as paths or glob patterns relative to the inventory. Their keys are managed like those of consul_kv.
+consul_kv_files: []
+
 # Secrets
 # -------
 # Management tokens that are accepted, today's first.

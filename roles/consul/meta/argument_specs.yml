@@ -43,7 +43,7 @@ argument_specs:
       consul_raft_multiplier:
         description: By how much the servers wait longer for each other than Consul does at its fastest, 1 to 10. Raise it
           for links between sites.
-        type: int
+        type: raw
         default: 1
       consul_settings:
         description: Other settings of an agent's configuration. What the cluster stands on is refused.
@@ -88,6 +88,12 @@ argument_specs:
         description: Values by key. What is no text is written as JSON.
         type: dict
         default: {}
+      consul_kv_files:
+        description: Files that consul kv export wrote, as paths or glob patterns relative to the inventory. Their keys are
+          managed like those of consul_kv.
+        type: list
+        elements: str
+        default: []
       consul_management_tokens:
         description: Management tokens that are accepted, today's first. By default the site's secret consul/management.
         type: list

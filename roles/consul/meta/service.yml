@@ -40,7 +40,8 @@ uses:
 connects: {etcd: client}
 backup: {method: restic, every: 1h}
 programs: [consul]
-data: [/var/lib/consul/raft/raft.db]
+data: [/var/lib/consul/raft/raft.db, /var/lib/consul/raft/wal]     # newer versions write wal/ instead
 types:
+  consul_raft_multiplier: {type: count, min: 1, max: 10}
   consul_backup_keep: {type: map, keys: [last, yearly], values: {type: count, allow: [unlimited, -1]}}
 verbs: [main, verify, backup, restore, rotate, upgrade, remove]

@@ -6,7 +6,17 @@
   module_defaults:
     holdfast.platform.consul_health: "{{ __consul_access }}"
   run_once: true
+  any_errors_fatal: true
   register: __consul_health
+
+- name: Refuse an unsupported change of version
+  holdfast.platform.consul_info:
+    members: "{{ __consul_urls }}"
+    kind: server
+    version: "{{ __consul_version }}"
+    upgrade: true
+  run_once: true
+  any_errors_fatal: true
 
 - name: Upgrade server by server
   module_defaults:

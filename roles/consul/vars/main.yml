@@ -51,7 +51,7 @@ __consul_configuration: >-
 __consul_free:
   log_level: WARN
   disable_update_check: true
-  performance: {raft_multiplier: "{{ consul_raft_multiplier | int }}"}
+  performance: {raft_multiplier: "{{ consul_raft_multiplier | holdfast.platform.typed('consul_raft_multiplier') }}"}
   # Figures without a host's name in theirs. What is not renewed for so long is forgotten.
   telemetry: {disable_hostname: true, prometheus_retention_time: 1h}
 __consul_fixed:
@@ -100,6 +100,7 @@ __consul_state: >-
        'queries': consul_queries,
        'peers': consul_peers,
        'kv': consul_kv,
+       'kv_exports': query('holdfast.platform.documents', consul_kv_files | holdfast.platform.listed, variable='consul_kv_files'),
        'gossip': [consul_gossip_keys] | flatten,
        'former_gossip': query('holdfast.platform.secret', 'consul/gossip', version='others') | difference([consul_gossip_keys] | flatten)}) }}
 __consul_own_policies:
@@ -109,7 +110,7 @@ __consul_own_policies:
       node_prefix "" { policy = "write" }
       service_prefix "" { policy = "read" }
   holdfast-host:
-    description: Programs without a token on hosts with an agent
+    description: Agents register the services that the inventory declares
     rules: |
       node_prefix "" { policy = "read" }
       service_prefix "" { policy = "write" }

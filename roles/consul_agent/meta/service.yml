@@ -12,11 +12,12 @@ ports:
 flows:
   - {from: [consul, consul_agent], to: gossip}
   - {from: [consul, consul_agent], to: gossip_udp}
-connects: {consul: [server, gossip, gossip_udp]}
-reads: [consul/agent, consul/host, consul/gossip]
+connects: {consul: [https, server, gossip, gossip_udp]}
+reads: [consul/agent, consul/host, consul/reader, consul/gossip]
 certificates:
   consul_agent: {owner: consul, group: consul, usage: [server, client]}
 inputs:
   consul_agent_services: {port: int, tags: list, checks: list}
 programs: [consul]
-verbs: [main, verify, rotate, upgrade]
+verbs: [main, verify, rotate, upgrade, remove]
+hosts: {remove: "consul:consul_agent"}

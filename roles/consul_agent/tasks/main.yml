@@ -1,17 +1,24 @@
 ---
-- name: Have a user for it
+# An agent with data keeps its version until an upgrade. A new one gets the version of the servers.
+- name: Find the version to install
+  holdfast.platform.consul_info:
+    members: "{{ __consul_agent_urls }}"
+    kind: agent
+    version: "{{ __consul_agent_version }}"
+  register: __consul_agent_host
+
+- name: Install the binary
+  holdfast.platform.artifact:
+    names: [consul]
+    url: "{{ consul_agent_mirror_url }}"
+    directory: "{{ mirror_directory | default(omit) }}"
+    lock: "{{ lookup('holdfast.platform.consul_lock', __consul_agent_host.install) }}"
+  when: __consul_agent_host.install | length > 0
+
+- name: Create the user
   holdfast.platform.packages:
     names: []
     users: [consul]
-
-# No newer than the servers: it changes with them, by an upgrade.
-- name: Install the program
-  holdfast.platform.artifact:
-    names: [consul]
-    hold: {consul: /var/lib/consul/node-id}
-    url: "{{ consul_agent_mirror_url }}"
-    directory: "{{ mirror_directory | default(omit) }}"
-    lock: "{{ mirror_lock | default(omit) }}"
 
 - name: Issue the certificate
   holdfast.platform.certificate:
@@ -33,3 +40,5 @@
     effects: "{{ __consul_agent_bundle.effects }}"
     bundles: [consul_agent]
     ready: "{{ __consul_agent_ready }}"
+  # Running agents restart one at a time. Ansible evaluates this also when a rotation skips the tasks above.
+  throttle: "{{ ('restart' in (__consul_agent_bundle.effects | default({})).values() and not __consul_agent_host.install) | int }}"

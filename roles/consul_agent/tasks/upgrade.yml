@@ -1,5 +1,15 @@
 ---
 # After the servers: an agent is never newer than they are. It is away for a second, and its services stay registered.
+- name: Refuse an upgrade before that of the servers
+  holdfast.platform.consul_info:
+    members: "{{ __consul_agent_urls }}"
+    kind: agent
+    version: "{{ __consul_agent_version }}"
+    upgrade: true
+  run_once: true
+  any_errors_fatal: true
+  register: __consul_agent_cluster
+
 - name: Bring the program into use
   holdfast.platform.artifact:
     names: [consul]
@@ -8,17 +18,21 @@
     lock: "{{ mirror_lock | default(omit) }}"
   register: __consul_agent_program
 
-- name: Start the agent anew
+# An interrupted upgrade has installed the binary, and left the old process running.
+- name: Restart the agents that run another version
   holdfast.platform.member:
     service: consul_agent
     units: [consul.service]
-    effects: "{{ {'consul.service': 'restart'} if __consul_agent_program.programs else {} }}"
+    effects: "{{ {'consul.service': 'restart'} if __consul_agent_program.programs or __consul_agent_stale else {} }}"
     ready: "{{ __consul_agent_ready }}"
+  vars:
+    __consul_agent_stale: "{{ __consul_agent_cluster.running.get(inventory_hostname) != __consul_agent_version }}"
+  throttle: 1
   register: __consul_agent_renewed
 
 - name: Record what was done
   ansible.builtin.set_fact:
     recorded_figures: # noqa: var-naming[no-role-prefix]
       hosts: "{{ ansible_play_hosts | map('extract', hostvars, '__consul_agent_renewed') | selectattr('changed') | length }}"
-      version: "{{ lookup('holdfast.platform.artifact', 'consul') }}"
+      version: "{{ __consul_agent_version }}"
   run_once: true

@@ -1,5 +1,9 @@
 ---
 __consul_agent_self: "{{ lookup('holdfast.platform.hosts', 'consul_agent') | selectattr('name', 'equalto', inventory_hostname) | first }}"
+__consul_agent_urls: >-
+  {{ dict(consul_agent_servers | map(attribute='name') | zip(consul_agent_servers | holdfast.platform.endpoints(consul_agent_servers_https_port))) }}
+__consul_agent_reachable: "{{ ansible_play_hosts | select('in', __consul_agent_urls) }}"
+__consul_agent_version: "{{ lookup('holdfast.platform.artifact', 'consul') }}"
 __consul_agent_pki: /etc/holdfast/pki/consul_agent
 # It answers this when it reaches the servers, and they have a leader.
 __consul_agent_ready: {url: "http://127.0.0.1:{{ consul_agent_http_port }}/v1/catalog/nodes"}
@@ -11,7 +15,19 @@ __consul_agent_files:
   /etc/consul.d/gossip.json: {mode: "0640", group: consul, effect: none}
   /etc/systemd/system/consul.service: {effect: none}          # counts from the next start on, and is worth none
 
-__consul_agent_configuration:
+# Earlier releases let requests without a token register services. An agent allows that for as long as it has such services.
+__consul_agent_default_token: >-
+  {{ consul_agent_host_token if consul_agent_anonymous_registration | bool or __consul_agent_host.anonymous_services
+     else consul_agent_reader_token }}
+
+__consul_agent_configuration: >-
+  {{ __consul_agent_free
+     | combine(consul_agent_settings | holdfast.platform.unreserved('consul_agent_settings', __consul_agent_fixed), recursive=true)
+     | combine(__consul_agent_fixed) }}
+__consul_agent_free:
+  log_level: WARN
+  disable_update_check: true
+__consul_agent_fixed:
   server: false
   datacenter: "{{ consul_agent_datacenter }}"
   node_name: "{{ inventory_hostname }}"
@@ -19,8 +35,6 @@ __consul_agent_configuration:
   bind_addr: "{{ __consul_agent_self.address }}"
   client_addr: 127.0.0.1
   retry_join: "{{ consul_agent_servers | holdfast.platform.endpoints(consul_agent_servers_port) | map('regex_replace', '^https://', '') }}"
-  log_level: WARN
-  disable_update_check: true
   # Its host comes back after a restart, with the same services.
   leave_on_terminate: false
   skip_leave_on_interrupt: true

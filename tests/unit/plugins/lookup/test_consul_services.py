@@ -9,7 +9,7 @@ from typing import Any
 
 import pytest
 
-from ansible_collections.holdfast.platform.plugins.lookup.consul_services import offer
+from ansible_collections.holdfast.platform.plugins.lookup.consul_services import offer, starting_healthy
 from ansible_collections.holdfast.platform.plugins.plugin_utils._services.catalogue import load
 
 HOST = {"name": "data-a1", "address": "10.77.1.11", "zone": "a", "fqdn": "data-a1.lab.internal"}
@@ -38,3 +38,9 @@ def test_a_service_is_where_programs_log_in_and_serves_when_its_probe_says_so(
 
 def test_what_nobody_asks_is_no_service() -> None:
     assert offer(load().service("node_exporter"), HOST, {"metrics": 9100}) == {}
+
+
+def test_declared_checks_start_as_passing() -> None:
+    own = [{"ttl": "30s"}, {"tcp": "a:1", "status": "critical"}]
+    found = starting_healthy({"port": 1, "checks": [{"tcp": "a:1"}, *own]})
+    assert found == {"port": 1, "checks": [{"tcp": "a:1", "status": "passing"}, *own]}

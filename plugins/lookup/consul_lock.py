@@ -1,0 +1,91 @@
+# Copyright: (c) 2026, Holdfast contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Look up a lock file for a version of Consul."""
+
+from __future__ import annotations
+
+DOCUMENTATION = r"""
+name: consul_lock
+short_description: The path of a lock file that names a given version of Consul
+version_added: 0.1.0
+author: [Holdfast founders (@holdfast)]
+description:
+  - A new member needs the version that its cluster runs, also when the site's lock file already names the next one.
+  - Returns the site's lock file if it names that version. Otherwise the version is looked for in the mirror, as the
+    site's or the collection's lock file would have fetched it, and a temporary lock file is returned.
+options:
+  _terms:
+    description: The version.
+    type: list
+    elements: str
+    required: true
+  lock:
+    description: The site's lock file, if it has one.
+    type: path
+    vars:
+      - name: mirror_lock
+  directory:
+    description: The mirror on the controller.
+    type: path
+    vars:
+      - name: mirror_directory
+"""
+
+EXAMPLES = r"""
+- name: Install Consul 1.14.11
+  holdfast.platform.artifact:
+    names: [consul]
+    lock: "{{ lookup('holdfast.platform.consul_lock', '1.14.11') }}"
+"""
+
+RETURN = r"""
+_raw:
+  description: The path.
+  type: list
+  elements: str
+"""
+
+import json
+import tempfile
+from pathlib import Path
+from typing import Any
+
+from ansible import constants
+from ansible.errors import AnsibleError
+from ansible.plugins.lookup import LookupBase
+
+from ansible_collections.holdfast.platform.plugins.plugin_utils._artifacts import lock, mirror
+from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems import InvalidError, read
+
+
+class LookupModule(LookupBase):
+    """`lookup('holdfast.platform.consul_lock', version)`."""
+
+    def run(self, terms: list[str], variables: dict[str, Any] | None = None, **kwargs: Any) -> list[str]:
+        """Return the path."""
+        self.set_options(var_options=variables, direct=kwargs)
+        site, directory = Path(self.get_option("lock") or lock.LOCK), mirror.default(self.get_option("directory"))
+        try:
+            return [str(naming(str(terms[0]), site, directory, Path(constants.DEFAULT_LOCAL_TMP)))]
+        except InvalidError as error:
+            raise AnsibleError(str(error)) from error
+
+
+def naming(version: str, site: Path, directory: Path, scratch: Path) -> Path:
+    """Return a lock file for the version. Raises AnsibleError if it is not the site's and the mirror lacks it."""
+    (locked,) = lock.load(site).chosen(["consul"])
+    if locked.version == version:
+        return site
+    for source in (site, lock.LOCK):
+        document = read(source)
+        document["artifacts"] = {"consul": {**document["artifacts"]["consul"], "version": version}}
+        with tempfile.NamedTemporaryFile("w", encoding="utf-8", dir=scratch, suffix=".yml", delete=False) as file:
+            json.dump(document, file)
+        _, archives = mirror.offers(directory, lock.load(file.name).chosen(["consul"]), "")
+        if archives:
+            return Path(file.name)
+    raise AnsibleError(
+        f"this host needs Consul {version}, which the cluster runs, but {site} names {locked.version} and the mirror "
+        f"has no {version}. Name {version} in the lock file, fill the mirror and run again. Upgrade afterwards"
+    )

@@ -1,0 +1,52 @@
+# Copyright: (c) 2026, Holdfast contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""What a host has of Consul: the binary, data, and services that applications registered at its agent."""
+
+from __future__ import annotations
+
+import json
+from pathlib import Path
+from typing import Any
+
+from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed, run
+
+CURRENT = Path("/opt/holdfast/artifacts/consul/current")
+BINARY = "/usr/local/bin/consul"
+DATA = Path("/var/lib/consul")
+TOKENS = Path("/etc/consul.d/tokens.json")
+
+
+def held_version(current: Path = CURRENT, data: Path = DATA) -> str:
+    """Return the installed version if the host has data, which only an upgrade may change; else an empty string.
+
+    What `raft` holds depends on the version: `raft.db` or `wal/`.
+    """
+    has_data = any((data / name).exists() for name in ("node-id", "raft"))
+    return current.readlink().name.rpartition("-")[0] if has_data and current.is_symlink() else ""
+
+
+def works() -> bool:
+    """Tell whether the installed binary runs."""
+    try:
+        run([BINARY, "version"], timeout=60)
+    except Failed:
+        return False
+    return True
+
+
+def anonymous_services(tokens: Path = TOKENS, data: Path = DATA) -> list[str]:
+    """Return the services that were registered without a token, as long as the agent still allows that.
+
+    The agent stores each with the token that authorized it, which in this case is its default token.
+    """
+    default = _json(tokens).get("acl", {}).get("tokens", {}).get("default")
+    stored = [_json(file) for file in data.glob("services/*") if file.is_file()]
+    return sorted({one["Service"]["Service"] for one in stored if default and one.get("Token") == default})
+
+
+def _json(file: Path) -> dict[str, Any]:
+    try:
+        return dict(json.loads(file.read_text(encoding="utf-8")))
+    except (OSError, ValueError):  # missing, or being written
+        return {}

@@ -1,0 +1,112 @@
+# Copyright: (c) 2026, Holdfast contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Which version of Consul a new member gets, and which upgrades are supported.
+
+The rules are those of https://developer.hashicorp.com/consul/docs/upgrade/instructions: servers before agents, and at
+most two release series in one step.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from typing import NamedTuple
+
+from ansible_collections.holdfast.platform.plugins.module_utils._consul.client import Client, path
+from ansible_collections.holdfast.platform.plugins.module_utils._consul.cluster import PATIENCE
+from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
+from ansible_collections.holdfast.platform.plugins.module_utils._host.version import parse
+
+#: Release series that one upgrade may advance.
+STEP = 2
+#: Consul 2.0 follows 1.22.
+LAST_OF_1 = 22
+#: The status of a gossip member that is running (hashicorp/serf).
+ALIVE = 1
+
+
+class Member(NamedTuple):
+    """A running server or agent."""
+
+    name: str
+    version: str
+    server: bool
+
+
+def running(urls: Mapping[str, str], ca: str) -> list[Member]:
+    """Return the running members as the first server that answers sees them. Empty if none answers.
+
+    This needs neither a token nor a leader. A server that is not part of a cluster yet refuses the request.
+    """
+    for url in urls.values():
+        try:
+            with Client([url], ca=ca, timeout=PATIENCE) as client:
+                listed = client.get(path("agent/members")) or ()
+        except Failed:
+            continue
+        if listed:
+            return [
+                Member(one["Name"], one["Tags"]["build"].partition(":")[0], one["Tags"]["role"] == "consul")
+                for one in listed
+                if one["Status"] == ALIVE
+            ]
+    return []
+
+
+def for_new_member(locked: str, members: Sequence[Member], *, server: bool) -> str:
+    """Return the version of the cluster, or that of the lock file if there is no cluster.
+
+    During an upgrade, a server gets the newest version in use, and an agent the oldest.
+    """
+    versions = sorted({member.version for member in members if member.server}, key=parse)
+    if not versions:
+        return locked
+    return versions[-1 if server else 0]
+
+
+def server_refusals(target: str, members: Sequence[Member]) -> list[str]:
+    """Return the reasons why the servers must not be upgraded to the target."""
+    servers = [member for member in members if member.server]
+    if not servers:
+        return ["no Consul server reports its version"]
+    newest = max(servers, key=lambda member: parse(member.version))
+    if parse(newest.version) > parse(target):
+        return [
+            f"{newest.name} runs Consul {newest.version} and the lock file names {target}: Consul does not support "
+            f"downgrades. Name {newest.version} or a newer version in the lock file"
+        ]
+    oldest = min(servers, key=lambda member: parse(member.version))
+    limit = _series(oldest.version) + STEP
+    if _series(target) > limit:
+        return [
+            f"{oldest.name} runs Consul {oldest.version} and the lock file names {target}: an upgrade may advance "
+            f"{STEP} release series at most. Upgrade servers and agents to {_name(limit)} first"
+        ]
+    behind = sorted(member.name for member in members if _series(target) - _series(member.version) > STEP)
+    if behind:
+        return [
+            f"the agents on {', '.join(behind)} would be more than {STEP} release series behind Consul {target}. "
+            f"Name {oldest.version} in the lock file and upgrade consul_agent first"
+        ]
+    return []
+
+
+def agent_refusals(target: str, members: Sequence[Member]) -> list[str]:
+    """Return the reasons why agents must not be upgraded to the target."""
+    servers = [member for member in members if member.server]
+    if not servers:
+        return ["no Consul server reports its version"]
+    older = sorted(f"{one.name} runs {one.version}" for one in servers if parse(one.version) < parse(target))
+    if older:
+        return [f"an agent must not be newer than the servers: {', '.join(older)}. Upgrade consul to {target} first"]
+    return []
+
+
+def _series(version: str) -> int:
+    """Number the release series consecutively. A jump into an unknown major version counts as too far."""
+    major, minor, _ = parse(version)
+    return minor + {1: 0, 2: LAST_OF_1 + 1}.get(major, 1000 * major)
+
+
+def _name(series: int) -> str:
+    return f"1.{series}" if series <= LAST_OF_1 else f"2.{series - LAST_OF_1 - 1}"

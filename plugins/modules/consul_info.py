@@ -1,0 +1,127 @@
+#!/usr/bin/python
+# Copyright: (c) 2026, Holdfast contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+from __future__ import annotations
+
+DOCUMENTATION = r"""
+module: consul_info
+short_description: Find the version of Consul that a host must run
+version_added: 0.1.0
+author:
+  - Holdfast founders (@holdfast)
+description:
+  - A host with data keeps its version. A new member gets the version that the servers run, and the first members of a
+    cluster get that of the lock file.
+  - With O(upgrade=true) it fails for a downgrade of servers, for a jump of more than two release series, and for
+    agents that would be newer than the servers.
+attributes:
+  check_mode:
+    support: full
+    description: It only reads.
+  diff_mode:
+    support: none
+    description: It only reads.
+options:
+  members:
+    description: The base URL of each server by its name, such as V(https://10.77.1.11:8501).
+    type: dict
+    required: true
+  ca:
+    description: File with the CA certificates that the servers are verified against.
+    type: path
+    default: /etc/holdfast/ca.crt
+  kind:
+    description: What this host runs.
+    type: str
+    choices: [server, agent]
+    required: true
+  version:
+    description: The version in the lock file.
+    type: str
+    required: true
+  upgrade:
+    description: Whether to check an upgrade to O(version).
+    type: bool
+    default: false
+"""
+
+EXAMPLES = r"""
+- name: Find the version for this server
+  holdfast.platform.consul_info:
+    members: {data-a1: "https://10.77.1.11:8501"}
+    kind: server
+    version: "{{ lookup('holdfast.platform.artifact', 'consul') }}"
+"""
+
+RETURN = r"""
+install:
+  description: The version to install. Empty if the host has data and a binary that works.
+  type: str
+  returned: without O(upgrade)
+anonymous_services:
+  description: Services that were registered at this host's agent without a token, if the agent still allows that.
+  type: list
+  elements: str
+  returned: without O(upgrade)
+running:
+  description: The version of each running server and agent, by name.
+  type: dict
+  returned: with O(upgrade)
+"""
+
+import platform
+from typing import Any
+
+from ansible.module_utils.basic import AnsibleModule
+
+from ansible_collections.holdfast.platform.plugins.module_utils._consul import installation, releases
+from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
+
+
+def inspect(given: dict[str, Any]) -> dict[str, Any]:
+    """Decide what a plain run installs."""
+    server = given["kind"] == "server"
+    if held := installation.held_version():
+        install = "" if installation.works() else held
+    else:
+        members = releases.running(given["members"], given["ca"])
+        install = releases.for_new_member(given["version"], members, server=server)
+    return {"install": install, "anonymous_services": [] if server else installation.anonymous_services()}
+
+
+def check_upgrade(given: dict[str, Any]) -> dict[str, Any]:
+    """Raise Failed if the upgrade is not supported."""
+    members = releases.running(given["members"], given["ca"])
+    refusals = releases.server_refusals if given["kind"] == "server" else releases.agent_refusals
+    if reasons := refusals(given["version"], members):
+        raise Failed(f"Nothing was upgraded: {'; '.join(reasons)}")
+    return {"running": {member.name: member.version for member in members}}
+
+
+def main() -> None:
+    module = AnsibleModule(
+        argument_spec={
+            "members": {"type": "dict", "required": True},
+            "ca": {"type": "path", "default": "/etc/holdfast/ca.crt"},
+            "kind": {"type": "str", "choices": ["server", "agent"], "required": True},
+            "version": {"type": "str", "required": True},
+            "upgrade": {"type": "bool", "default": False},
+        },
+        supports_check_mode=True,
+    )
+    try:
+        result = (check_upgrade if module.params["upgrade"] else inspect)(module.params)
+    except Failed as error:
+        module.fail_json(msg=str(error))
+    if names := ", ".join(result.get("anonymous_services", ())):
+        module.warn(
+            f"{platform.node()} still allows registration without a token, because these services were registered that "
+            f"way: {names}. Give their applications a token, register them again and rerun: docs/services/consul.md"
+        )
+    module.exit_json(changed=False, **result)
+
+
+if __name__ == "__main__":
+    main()

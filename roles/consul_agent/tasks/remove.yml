@@ -1,0 +1,44 @@
+---
+# The play includes the servers: one of them makes the cluster forget the agent, whose host may be dead.
+- name: Continue with the reachable hosts only
+  ansible.builtin.import_role:
+    name: holdfast.platform._common
+    tasks_from: leaving.yml
+  vars: {leaving_key: consul_agent_remove_member}
+
+- name: Require a reachable server
+  ansible.builtin.assert:
+    that: __consul_agent_reachable | length > 0
+    fail_msg: no Consul server takes part in this run; start one, and run without --limit
+    quiet: true
+
+- name: Stop the agent
+  holdfast.platform.member:
+    service: consul_agent
+    units: [consul.service]
+    state: stopped
+  when: [inventory_hostname == consul_agent_remove_member, inventory_hostname not in __consul_agent_urls]
+
+- name: Remove the agent and its services from the cluster
+  holdfast.platform.consul_member:
+    state: absent
+    kind: agent
+    name: "{{ consul_agent_remove_member }}"
+    members: "{{ __consul_agent_urls }}"
+    ca: /etc/holdfast/ca.crt
+    tokens: "{{ [consul_agent_management_tokens] | flatten }}"
+  when: inventory_hostname == __consul_agent_reachable | first
+  register: __consul_agent_left
+
+- name: Refuse an unknown name
+  ansible.builtin.assert:
+    that: __consul_agent_left.changed or consul_agent_remove_member in groups['all'] + __consul_agent_left.servers
+    fail_msg: consul_agent_remove_member is {{ consul_agent_remove_member }}, which neither the inventory nor Consul knows; nothing was done
+    quiet: true
+  when: __consul_agent_left is not skipped
+
+- name: Record the removal
+  ansible.builtin.set_fact:
+    recorded_figures: # noqa: var-naming[no-role-prefix]
+      member: "{{ consul_agent_remove_member }}"
+  run_once: true

@@ -1,0 +1,23 @@
+# Copyright: (c) 2026, Holdfast contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""A host with data keeps its version, however Consul stores them."""
+
+from __future__ import annotations
+
+from pathlib import Path
+
+import pytest
+
+from ansible_collections.holdfast.platform.plugins.module_utils._consul.installation import held_version
+
+
+@pytest.mark.parametrize(
+    ("file", "held"), [("raft/raft.db", "1.20.1"), ("raft/wal/wal-meta.db", "1.20.1"), ("node-id", "1.20.1"), ("x", "")]
+)
+def test_data_hold_the_version(tmp_path: Path, file: str, held: str) -> None:
+    (tmp_path / file).parent.mkdir(parents=True, exist_ok=True)
+    (tmp_path / file).touch()
+    assert held_version(tmp_path / "current", tmp_path) == ""
+    (tmp_path / "current").symlink_to("1.20.1-0123456789ab")
+    assert held_version(tmp_path / "current", tmp_path) == held
