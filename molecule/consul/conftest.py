@@ -8,13 +8,28 @@ from __future__ import annotations
 import json
 import subprocess
 from dataclasses import dataclass
+from functools import cached_property
+from typing import Any
 
 import pytest
 
 from tests.integration.conftest import ROOT, RunningLab
 
 MEMBERS = ("data-a1", "data-b1", "data-c1")
+#: Leaves what a host has that never was a member, the binary aside.
+EMPTY = "systemctl stop consul; rm -rf /var/lib/consul/*"
 REACH = "export CONSUL_HTTP_ADDR=https://{address}:8501 CONSUL_CACERT=/etc/holdfast/ca.crt CONSUL_HTTP_TOKEN=$(cat)"
+API = """
+import json, ssl, sys, urllib.error, urllib.request
+url, method, body, token = json.load(sys.stdin)
+data = None if body is None else json.dumps(body).encode()
+request = urllib.request.Request(url, data, {"X-Consul-Token": token}, method=method)
+try:
+    tls = ssl.create_default_context(cafile="/etc/holdfast/ca.crt")
+    print(urllib.request.urlopen(request, context=tls, timeout=30).read().decode() or "null")
+except urllib.error.HTTPError as error:
+    print("null") if error.code == 404 else sys.exit(error.read())
+"""
 
 
 @dataclass(frozen=True)
@@ -23,7 +38,7 @@ class Consul:
 
     lab: RunningLab
 
-    @property
+    @cached_property
     def management(self) -> str:
         """The token that may do everything."""
         return self.lab.secret("consul/management")
@@ -33,6 +48,11 @@ class Consul:
         reach = REACH.format(address="127.0.0.1")
         shown = self.management if token is None else token
         return self.lab.run(host, f"{reach}; consul {command} 2>&1", shown, check=check).strip()
+
+    def api(self, path: str, method: str = "GET", body: Any = None, host: str = MEMBERS[0]) -> Any:
+        """The JSON that a server answers to its administrator; None if there is no such object."""
+        request = json.dumps([f"https://127.0.0.1:8501/v1/{path}", method, body, self.management])
+        return json.loads(self.lab.run(host, f"python3 -c '{API}'", request))
 
     def peers(self, host: str = MEMBERS[0]) -> dict[str, str]:
         """What each server is, by name: leader or follower, those without a vote aside."""
@@ -47,12 +67,17 @@ class Consul:
         """Whether all servers vote, and one leads."""
         return sorted(self.peers(host).values()) == ["follower", "follower", "leader"]
 
-    def play(self, name: str, *options: str) -> subprocess.CompletedProcess[str]:
-        """Run one of the site's playbooks, for Consul alone."""
-        return self.lab.play(ROOT / "playbooks" / f"{name}.yml", "--tags", "consul", *options)
+    def play(self, name: str, *options: str, tags: str = "consul") -> subprocess.CompletedProcess[str]:
+        """Run one of the site's playbooks, by default for the servers alone."""
+        return self.lab.play(ROOT / "playbooks" / f"{name}.yml", "--tags", tags, *options)
+
+    def resolves(self, name: str, host: str) -> set[str]:
+        """The addresses that an ordinary application on a host finds for a name."""
+        return {line.split()[0] for line in self.lab.run(host, f"getent ahostsv4 {name}", check=False).splitlines()}
 
 
-@pytest.fixture(scope="session")
+# One per file of tests, since a rotation changes the management token.
+@pytest.fixture(scope="module")
 def consul(lab: RunningLab) -> Consul:
     return Consul(lab)
 

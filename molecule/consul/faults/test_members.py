@@ -10,12 +10,9 @@ import time
 
 import pytest
 
-from molecule.consul.conftest import MEMBERS, Consul, shop
-from tests.runs import good, unchanged
+from molecule.consul.conftest import EMPTY, MEMBERS, Consul
+from tests.runs import good
 from tests.waiting import eventually
-
-#: Leaves what a host has that never was a server, the program aside.
-EMPTY = "systemctl stop consul; rm -rf /var/lib/consul/*"
 
 
 @pytest.mark.contract
@@ -52,35 +49,34 @@ def test_no_server_stops_while_another_is_down(consul: Consul) -> None:
     good(consul.play("site"))
 
 
-def test_a_server_that_has_lost_its_data_joins_anew(consul: Consul) -> None:
-    consul.cli("kv put test/kept 1")
-    consul.lab.run("data-b1", EMPTY)
+@pytest.mark.full
+def test_the_last_server_recovers_the_cluster(consul: Consul) -> None:
+    """The procedure for a lost majority in docs/services/consul.md."""
+    consul.cli("kv put test/survives 1")
+    eventually(lambda: consul.cli("kv get -stale test/survives") == "1", 10, "the write reaches data-a1")
+    for host in MEMBERS[1:]:
+        consul.lab.run(host, EMPTY)
+    node = consul.lab.run("data-a1", "systemctl stop consul; cat /var/lib/consul/node-id").strip()
+    peers = json.dumps([{"id": node, "address": f"{consul.lab.address('data-a1')}:8300", "non_voter": False}])
+    file = "/var/lib/consul/raft/peers.json"
+    consul.lab.run("data-a1", f"cat > {file}; chown consul: {file}; systemctl start consul", peers)
+    eventually(lambda: consul.cli("kv get test/survives") == "1", 60, "it leads alone")
     good(consul.play("site"))
     eventually(consul.whole, 90, "all vote again")
-    assert consul.cli("kv get -stale test/kept", "data-b1") == "1"
-    unchanged(consul.play("site"))
 
 
-def test_a_copy_brings_back_the_keys_and_not_the_tokens(consul: Consul) -> None:
-    consul.cli("kv put test/restored before")
-    good(consul.play("backup"))
-    consul.cli("kv put test/restored after")
-    good(consul.play("restore"))
-    assert consul.cli("kv get test/restored") == "before"
-    assert consul.cli("kv get shop/limits/orders", token=shop(consul)) == "100"
-    good(consul.play("verify"))
-
-
-@pytest.mark.full
-def test_all_data_are_lost(consul: Consul) -> None:
-    consul.cli("kv put test/restored before")
-    good(consul.play("backup"))
-    for host in MEMBERS:
-        consul.lab.run(host, EMPTY)
-    refused = consul.play("site")
-    assert refused.returncode == 2
-    assert "the stores hold copies of an older consul" in refused.stdout
-    good(consul.play("restore"))
-    assert consul.cli("kv get test/restored") == "before"
-    good(consul.play("site"))
-    good(consul.play("verify"))
+def test_all_hosts_come_back_after_a_power_failure(consul: Consul) -> None:
+    """The agent boots while no server runs, and the first server while it has no majority."""
+    lab, hosts = consul.lab, ("app-c1", *MEMBERS)
+    for host in hosts:
+        lab.stop(host)
+    try:
+        for host in hosts[:2]:
+            lab.start(host)
+        units = "systemctl is-active consul && systemctl is-active holdfast-consul-names"
+        eventually(lambda: all(lab.run(host, units) for host in hosts[:2]), 60, "Consul and the forwarder run")
+    finally:
+        for host in hosts:
+            lab.start(host)
+    eventually(consul.whole, 120, "all vote again")
+    eventually(lambda: consul.resolves("shop.service.consul", "app-c1") == {lab.address("app-c1")}, 120, "shop is back")

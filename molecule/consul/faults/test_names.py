@@ -11,6 +11,7 @@ from functools import partial
 import pytest
 
 from molecule.consul.conftest import MEMBERS, Consul
+from tests.runs import good
 from tests.waiting import eventually
 
 HOSTS = (*MEMBERS, "app-c1", "backup-a1")
@@ -63,3 +64,42 @@ def test_other_names_outlive_what_looks_names_up(consul: Consul) -> None:
     finally:
         consul.lab.run("app-c1", "systemctl start holdfast-consul-names")
     eventually(lambda: named(consul, "etcd", "app-c1") == set(MEMBERS), 30, "names are looked up again")
+
+
+def test_resolv_conf_is_repaired(consul: Consul) -> None:
+    lab, host = consul.lab, "app-c1"
+    rewrite = "grep -v 127.0.0.55 /etc/resolv.conf > /etc/resolv.conf.dhcp; mv /etc/resolv.conf.dhcp /etc/resolv.conf"
+    lab.run(host, rewrite)
+    eventually(lambda: named(consul, "etcd", host) == set(MEMBERS), 10, "the host repairs the file by itself")
+    lab.run(host, f"systemctl stop holdfast-consul-resolver.path; {rewrite}; echo options rotate >> /etc/resolv.conf")
+    try:
+        failed = consul.play("verify", "--limit", host, tags="consul_names")
+        assert failed.returncode == 2
+        assert "/etc/resolv.conf does not begin with `nameserver 127.0.0.55`" in failed.stdout
+        done = consul.play("site", "--limit", host, tags="consul_names")
+        assert "`options rotate`" in " ".join((good(done) + done.stderr).split())
+        assert lab.run(host, "head -1 /etc/resolv.conf") == "nameserver 127.0.0.55\n"
+    finally:
+        lab.run(host, "sed -i '/^options rotate$/d' /etc/resolv.conf; systemctl start holdfast-consul-resolver.path")
+    assert named(consul, "etcd", host) == set(MEMBERS)
+
+
+def test_names_resolve_through_systemd_resolved(consul: Consul) -> None:
+    lab, host = consul.lab, "backup-a1"
+    before = lab.run(host, "cat /etc/resolv.conf")
+    lab.run(
+        host, "DEBIAN_FRONTEND=noninteractive apt-get -qy --no-install-recommends install systemd-resolved", timeout=180
+    )
+    try:
+        lab.run(
+            host, "systemctl start systemd-resolved; ln -sf ../run/systemd/resolve/stub-resolv.conf /etc/resolv.conf"
+        )
+        assert not named(consul, "etcd", host)
+        good(consul.play("site", "--limit", host, tags="consul_names"))
+        eventually(lambda: named(consul, "etcd", host) == set(MEMBERS), 10, "systemd-resolved asks the forwarder")
+        good(consul.play("verify", "--limit", host, tags="consul_names"))
+    finally:
+        lab.run(host, "DEBIAN_FRONTEND=noninteractive apt-get -qy purge systemd-resolved", timeout=180)
+        lab.run(host, "rm -f /etc/resolv.conf; cat > /etc/resolv.conf; chmod 644 /etc/resolv.conf", before)
+    good(consul.play("site", "--limit", host, tags="consul_names"))
+    assert named(consul, "etcd", host) == set(MEMBERS)

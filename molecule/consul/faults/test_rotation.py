@@ -48,6 +48,7 @@ def test_no_read_fails_while_secrets_change(consul: Consul, secrets: str) -> Non
         good(consul.lab.make("rotate", f"SECRET={secrets}"))
     finally:
         consul.lab.run("app-c1", "touch /run/reader-stop")
+        vars(consul).pop("management", None)  # the cached token
     found, wrong = json.loads(eventually(lambda: consul.lab.run("app-c1", "cat /run/reader-done"), 20, "its figures"))
     assert found > 50
     assert wrong == []

@@ -56,3 +56,10 @@ def test_servers_talk_encrypted_and_only_to_servers(consul: Consul) -> None:
     known = re.findall(r"\[(\d+)/(\d+)\]", consul.cli("keyring -list"))
     assert known
     assert all(one == other for one, other in known)
+
+
+def test_a_request_without_a_token_only_reads_at_an_agent(consul: Consul) -> None:
+    assert "shop" in consul.lab.run("app-c1", "consul catalog services").split()
+    resolver = json.dumps({"Kind": "service-resolver", "Name": "postgresql", "Redirect": {"Service": "shop"}})
+    for command in ("services register -name postgresql", "services deregister -id shop", "config write -"):
+        assert "Permission denied" in consul.lab.run("app-c1", f"consul {command} 2>&1", resolver, check=False)

@@ -16,4 +16,6 @@ consul_config_entries:
 consul_intentions:
   orders: {shop: allow, "*": deny}
 site_secrets:
-  consul: {shop: {alphabet: uuid, rotation: dual}}
+  consul:
+    shop: {alphabet: uuid, rotation: dual}
+    spare: {alphabet: uuid, rotation: dual}      # for the lifecycle test

@@ -1,0 +1,54 @@
+# Copyright: (c) 2026, Holdfast contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Agents: settings, the end of registration without a token, and removal."""
+
+from __future__ import annotations
+
+import json
+
+from molecule.consul.conftest import Consul, shop
+from tests.runs import good
+from tests.waiting import eventually
+
+HOST = "app-c1"
+REGISTER = "consul services register -port 22 -name {} 2>&1"
+
+
+def services(consul: Consul) -> set[str]:
+    return set((consul.api(f"catalog/node/{HOST}") or {}).get("Services", ()))
+
+
+def test_services_that_were_registered_without_a_token_stay(consul: Consul) -> None:
+    """The first run gives the agent the tokens of earlier releases, and a setting that needs a restart."""
+    lab = consul.lab
+    earlier = {"consul_agent_anonymous_registration": True, "consul_agent_settings": {"node_meta": {"rack": "r7"}}}
+    good(consul.play("site", "-e", json.dumps(earlier), tags="consul_agent"))
+    eventually(lambda: consul.api(f"catalog/node/{HOST}")["Node"]["Meta"].get("rack") == "r7", 30, "the setting works")
+    assert consul.resolves("shop.service.consul", HOST) == {lab.address(HOST)}
+    lab.run(HOST, REGISTER.format("shop -id legacy"))
+
+    done = consul.play("site", tags="consul_agent")
+    assert "registered that way: shop." in " ".join((good(done) + done.stderr).split())
+    eventually(lambda: services(consul) == {"shop", "legacy"}, 30, "both are in the catalog")
+    lab.run(HOST, REGISTER.format("shop -id legacy"))
+
+    lab.run(HOST, f"CONSUL_HTTP_TOKEN=$(cat) {REGISTER.format('shop -id legacy')}", shop(consul))
+    good(consul.play("site", tags="consul_agent"))
+    refused = REGISTER.format("postgresql")
+    eventually(lambda: "Permission denied" in lab.run(HOST, refused, check=False), 10, "a token is required")
+    assert services(consul) == {"shop", "legacy"}
+    lab.run(HOST, "CONSUL_HTTP_TOKEN=$(cat) consul services deregister -id legacy", shop(consul))
+
+
+def test_a_removed_agent_takes_its_services_along(consul: Consul) -> None:
+    try:
+        good(consul.play("remove", "-e", f"remove_host={HOST}", tags="consul_agent"))
+        assert consul.lab.run(HOST, "systemctl is-enabled consul", check=False) == "disabled\n"
+        assert HOST not in consul.cli("members")
+        assert services(consul) == set()
+        assert consul.whole()
+    finally:
+        good(consul.play("site", tags="consul_agent"))
+    # Only the token in the service's definition allows this.
+    eventually(lambda: services(consul) == {"shop"}, 90, "the agent registers its service again")

@@ -1,0 +1,44 @@
+# Copyright: (c) 2026, Holdfast contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Every type of declared object converges through its whole life, and so do the keys of an export."""
+
+from __future__ import annotations
+
+import json
+from pathlib import Path
+
+from molecule.consul import lifecycle
+from molecule.consul.conftest import Consul
+from tests.runs import good
+
+
+def test_every_type_converges_at_every_stage(consul: Consul, tmp_path: Path) -> None:
+    export, declared = tmp_path / "export.json", tmp_path / "declared.json"
+    consul.cli("kv put till/by-hand 1")
+    for command in (
+        "'brought/{{ name }}' '{{ a }}'",
+        "brought/ ''",
+        "-base64 brought/binary /wD+",
+        "-flags 42 brought/flagged 1",
+    ):
+        consul.cli(f"kv put {command}")
+    original = {one["Key"]: one["Value"] for one in consul.api("kv/brought/?recurse")}
+    # An export of a Holdfast site has its records too.
+    export.write_text(
+        json.dumps([*json.loads(consul.cli("kv export brought/")), *json.loads(consul.cli("kv export holdfast/"))])
+    )
+    consul.cli("kv delete -recurse brought/")
+    try:
+        for stage in lifecycle.STAGES:
+            files = [] if stage == "deleted" else [str(export)]
+            declared.write_text(json.dumps({**lifecycle.variables(stage), "consul_kv_files": files}))
+            done = consul.play("site", "--diff", "-e", f"@{declared}")
+            assert "no longer declared" not in good(done) + done.stderr, stage
+            assert lifecycle.differences(consul.api, stage) == [], stage
+            brought = {one["Key"]: one["Value"] for one in consul.api("kv/brought/?recurse")}
+            assert brought == (original if files else {"brought/flagged": "MQ=="}), stage
+        assert consul.api("kv/brought/flagged")[0]["Flags"] == 42
+        assert consul.cli("kv get till/by-hand") == "1"
+    finally:
+        good(consul.play("site"))

@@ -1,0 +1,68 @@
+# Copyright: (c) 2026, Holdfast contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""A restore brings back keys, keeps today's credentials, and does not guess between two clusters."""
+
+from __future__ import annotations
+
+import re
+
+import pytest
+
+from molecule.consul.conftest import EMPTY, MEMBERS, Consul, shop
+from tests.runs import good
+
+
+def test_a_restore_brings_back_keys_and_keeps_todays_tokens(consul: Consul) -> None:
+    consul.cli("kv put test/restored before")
+    deleted = consul.api("acl/token", "PUT", {"Description": "deleted since"})
+    narrowed = consul.api("acl/token", "PUT", {"Policies": [{"Name": "shop"}]})
+    good(consul.play("backup"))
+    keys = len(consul.api("kv/?keys"))
+    consul.cli("kv put test/restored after")
+    consul.api(f"acl/token/{deleted['AccessorID']}", "DELETE")
+    consul.api(f"acl/token/{narrowed['AccessorID']}", "PUT", {"Description": "narrowed"})
+    consul.api("acl/policy", "PUT", {"Name": "by-hand", "Rules": 'key_prefix "test/" { policy = "read" }'})
+    consul.api("acl/role", "PUT", {"Name": "by-hand", "Policies": [{"Name": "by-hand"}]})
+    new = consul.api("acl/token", "PUT", {"Roles": [{"Name": "by-hand"}]})
+
+    done = consul.play("restore")
+    output = good(done) + done.stderr
+    assert consul.cli("kv get test/restored", token=new["SecretID"]) == "before"
+    assert consul.cli("kv get shop/limits/orders", token=shop(consul)) == "100"
+    assert "Permission denied" in consul.cli("kv get shop/limits/orders", token=narrowed["SecretID"], check=False)
+    assert deleted["AccessorID"] in output
+    assert deleted["SecretID"] not in output
+    assert re.search(rf'\bkeys"?: "?{keys}\b', output), output
+    assert consul.lab.run("data-a1", "ls /var/lib/holdfast/backup/consul/restore") == ""
+
+
+@pytest.mark.full
+def test_all_data_are_lost(consul: Consul) -> None:
+    consul.cli("kv put test/restored before")
+    good(consul.play("backup"))
+    for host in MEMBERS:
+        consul.lab.run(host, EMPTY)
+    refused = consul.play("site")
+    assert refused.returncode == 2
+    assert "the stores hold copies of an older consul" in refused.stdout
+    good(consul.play("restore"))
+    assert consul.cli("kv get test/restored") == "before"
+    good(consul.play("site"))
+    good(consul.play("verify"))
+
+
+@pytest.mark.full
+def test_the_backup_of_a_new_empty_cluster_is_not_taken_unasked(consul: Consul) -> None:
+    consul.cli("kv put test/restored before")
+    good(consul.play("backup"))
+    for host in MEMBERS:
+        consul.lab.run(host, f"{EMPTY}; systemctl stop holdfast-backup-consul.timer")
+    loss = re.findall(r"site_give_up=(consul/\w+)", consul.play("site").stdout)[0]
+    good(consul.play("site", "-e", f"site_give_up={loss}"))
+    good(consul.play("backup"))
+    refused = consul.play("restore")
+    assert refused.returncode == 2
+    assert "backups of more than one Consul cluster" in refused.stdout
+    good(consul.play("restore", "-e", re.findall(r"consul_restore_time=\w+", refused.stdout)[0]))
+    assert consul.cli("kv get test/restored") == "before"

@@ -1,0 +1,99 @@
+# Copyright: (c) 2026, Holdfast contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Versions change only by an upgrade. This file runs last, since Consul cannot be downgraded.
+
+Only one release is built here. The next one is that binary with another version string.
+"""
+
+from __future__ import annotations
+
+import json
+import platform
+import shutil
+from collections.abc import Iterator
+from pathlib import Path
+
+import pytest
+import yaml
+
+from ansible_collections.holdfast.platform.plugins.module_utils._artifact import elf
+from ansible_collections.holdfast.platform.plugins.plugin_utils._artifacts import image, lock, mirror
+from molecule.consul.conftest import EMPTY, MEMBERS, Consul
+from tests.runs import good
+from tests.waiting import eventually
+
+(LOCKED,) = lock.load().chosen(["consul"])
+NEXT = LOCKED.version[:-1] + str(int(LOCKED.version[-1]) + 1)
+HOSTS = (*MEMBERS, "app-c1")
+
+
+def naming(version: str, directory: Path) -> tuple[str, str]:
+    """The options for a run with a lock file that names the version."""
+    document = yaml.safe_load(lock.LOCK.read_text())
+    document["artifacts"]["consul"]["version"] = version
+    file = directory / f"{version}.yml"
+    file.write_text(yaml.safe_dump(document))
+    return "-e", f"mirror_lock={file}"
+
+
+def running(consul: Consul) -> dict[str, str]:
+    return {one["Name"]: one["Tags"]["build"].partition(":")[0] for one in consul.api("agent/members")}
+
+
+@pytest.fixture
+def upgrade(tmp_path: Path) -> Iterator[tuple[str, ...]]:
+    """The options for a run with a lock file and a mirror that have the next version."""
+    options, architecture = naming(NEXT, tmp_path), elf.of_machine(platform.machine())
+    (artifact,) = lock.load(tmp_path / f"{NEXT}.yml").chosen(["consul"])
+    built = mirror.Mirror(mirror.default(), architecture, "build").place(LOCKED, "build") / "consul"
+    place, binary = mirror.Mirror(tmp_path / "mirror", architecture, "build").place(artifact), tmp_path / "consul"
+    place.mkdir(parents=True)
+    binary.write_bytes(built.read_bytes().replace(LOCKED.version.encode(), NEXT.encode()))
+    archive = place / "consul.tar"
+    image.archive({"consul": binary}, archive)
+    described = {"file": archive.name, "sha256": image.sha256(archive), "size": archive.stat().st_size}
+    (place / mirror.RECORD).write_text(json.dumps({"archive": described}))
+    yield *options, "-e", f"mirror_directory={place.parent}"
+    binary.unlink()
+    shutil.rmtree(place)
+
+
+def test_a_new_member_gets_the_version_of_the_cluster(consul: Consul, tmp_path: Path) -> None:
+    consul.cli("kv put test/kept 1")
+    for host in ("data-b1", "app-c1"):
+        consul.lab.run(host, f"{EMPTY} /opt/holdfast/artifacts/consul /usr/local/bin/consul")
+    # A server of Consul 1.20 or newer has no raft.db. This one keeps the file open under another name.
+    raft = "/var/lib/consul/raft"
+    consul.lab.run("data-c1", f"mv {raft}/raft.db {raft}/moved")
+    try:
+        good(consul.play("site", *naming("1.16.0", tmp_path), tags="consul,consul_agent"))
+    finally:
+        consul.lab.run("data-c1", f"mv {raft}/moved {raft}/raft.db")
+    eventually(consul.whole, 90, "all vote again")
+    assert consul.cli("kv get -stale test/kept", "data-b1") == "1"
+    for host in HOSTS:
+        assert f"Consul v{LOCKED.version}\n" in consul.lab.run(host, "consul version")
+
+
+def test_an_unsupported_jump_is_refused(consul: Consul, tmp_path: Path) -> None:
+    refused = consul.play("upgrade", *naming("1.22.0", tmp_path))
+    assert refused.returncode == 2
+    assert "Upgrade servers and agents to 1.16 first" in refused.stdout
+
+
+def test_servers_go_first_and_an_interrupted_upgrade_of_agents_is_finished(
+    consul: Consul, upgrade: tuple[str, ...], tmp_path: Path
+) -> None:
+    refused = consul.play("upgrade", *upgrade, tags="consul_agent")
+    assert refused.returncode == 2
+    assert "an agent must not be newer than the servers" in refused.stdout
+    good(consul.play("upgrade", *upgrade))
+    # What an upgrade has done that is interrupted before the restart.
+    install = {"names": ["consul"], "lock": "{{ mirror_lock }}", "directory": "{{ mirror_directory }}"}
+    play = {"hosts": "consul_agent", "gather_facts": False, "become": True}
+    (tmp_path / "play.yml").write_text(json.dumps([{**play, "tasks": [{"holdfast.platform.artifact": install}]}]))
+    good(consul.lab.play(tmp_path / "play.yml", *upgrade))
+    assert running(consul) == {**dict.fromkeys(MEMBERS, NEXT), "app-c1": LOCKED.version}
+    good(consul.play("upgrade", *upgrade, tags="consul_agent"))
+    eventually(lambda: running(consul) == dict.fromkeys(HOSTS, NEXT), 30, "the agent runs the new version")
