@@ -83,7 +83,7 @@ from ansible_collections.holdfast.platform.plugins.module_utils._host.run import
 def inspect(given: dict[str, Any]) -> dict[str, Any]:
     """Decide what a plain run installs."""
     server = given["kind"] == "server"
-    if held := installation.held_version():
+    if held := installation.held_version(server=server):
         install = "" if installation.works() else held
     else:
         members = releases.running(given["members"], given["ca"])

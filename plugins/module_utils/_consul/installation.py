@@ -17,17 +17,17 @@ DATA = Path("/var/lib/consul")
 TOKENS = Path("/etc/consul.d/tokens.json")
 
 
-def held_version(current: Path = CURRENT, data: Path = DATA) -> str:
+def held_version(current: Path = CURRENT, data: Path = DATA, *, server: bool) -> str:
     """Return the installed version if the host has data, which only an upgrade may change; else an empty string.
 
     What `raft` holds depends on the version: `raft.db` or `wal/`.
     """
-    has_data = any((data / name).exists() for name in ("node-id", "raft"))
+    has_data = (data / ("raft" if server else "node-id")).exists()
     return current.readlink().name.rpartition("-")[0] if has_data and current.is_symlink() else ""
 
 
 def works() -> bool:
-    """Tell whether the installed binary runs."""
+    """Return whether the installed binary runs."""
     try:
         run([BINARY, "version"], timeout=60)
     except Failed:

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Tell whether a repository holds backups of more than one cluster.
+"""Detect backups of more than one cluster.
 
 After a total loss, somebody may bootstrap an empty cluster, whose backups are then the newest.
 """

@@ -18,7 +18,7 @@ UPSTREAMS = Path("/run/systemd/resolve/resolv.conf")
 
 
 def is_resolved(file: Path = FILE) -> bool:
-    """Tell whether the file is a link to one of systemd-resolved's."""
+    """Return whether the file is a link to one of systemd-resolved's."""
     return file.is_symlink() and file.resolve().parent.parts[-2:] in (("systemd", "resolve"), ("lib", "systemd"))
 
 
@@ -31,7 +31,7 @@ def lines(file: Path) -> list[str]:
 
 
 def is_first(address: str, file: Path) -> bool:
-    """Tell whether the address is the first name server of the file."""
+    """Return whether the address is the first name server of the file."""
     servers = [words[1] for words in map(str.split, lines(file)) if words[:1] == ["nameserver"] and words[1:]]
     return servers[:1] == [address]
 

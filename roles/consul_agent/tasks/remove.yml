@@ -27,7 +27,7 @@
     members: "{{ __consul_agent_urls }}"
     ca: /etc/holdfast/ca.crt
     tokens: "{{ [consul_agent_management_tokens] | flatten }}"
-  when: inventory_hostname == __consul_agent_reachable | first
+  when: [inventory_hostname == __consul_agent_reachable | first, consul_agent_remove_member not in __consul_agent_urls]
   register: __consul_agent_left
 
 - name: Refuse an unknown name

@@ -13,11 +13,17 @@ from ansible_collections.holdfast.platform.plugins.module_utils._consul.installa
 
 
 @pytest.mark.parametrize(
-    ("file", "held"), [("raft/raft.db", "1.20.1"), ("raft/wal/wal-meta.db", "1.20.1"), ("node-id", "1.20.1"), ("x", "")]
+    ("file", "server", "held"),
+    [
+        ("raft/raft.db", True, "1.20.1"),
+        ("raft/wal/wal-meta.db", True, "1.20.1"),
+        ("node-id", False, "1.20.1"),
+        ("node-id", True, ""),  # an agent's host becomes a server
+    ],
 )
-def test_data_hold_the_version(tmp_path: Path, file: str, held: str) -> None:
+def test_data_hold_the_version(tmp_path: Path, file: str, server: bool, held: str) -> None:
     (tmp_path / file).parent.mkdir(parents=True, exist_ok=True)
     (tmp_path / file).touch()
-    assert held_version(tmp_path / "current", tmp_path) == ""
+    assert held_version(tmp_path / "current", tmp_path, server=server) == ""
     (tmp_path / "current").symlink_to("1.20.1-0123456789ab")
-    assert held_version(tmp_path / "current", tmp_path) == held
+    assert held_version(tmp_path / "current", tmp_path, server=server) == held
