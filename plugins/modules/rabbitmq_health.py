@@ -13,7 +13,7 @@ author:
   - Holdfast founders (@holdfast)
 description:
   - Asks every member, and fails with all that is wrong. Members that are down, apart or unknown, alarms, quorum queues
-    without enough replicas, feature flags that are off.
+    and streams with missing or offline replicas, feature flags that are off.
   - Sends a message to a quorum queue at this member, and takes it out again. The queue goes by itself.
 extends_documentation_fragment:
   - holdfast.platform.rabbitmq
@@ -74,7 +74,7 @@ def main() -> None:
         found = rules.judge(given["nodes"], views)
         living = rabbitmq.living(views)
         if living[:1] == [given["name"]]:  # what is the same for all, one member asks
-            found += rules.problems(client, living, len(given["members"]))
+            found += rules.problems(client, living, given["nodes"])
         return found + (rules.probe(client, given["name"]) if given["name"] in living else [])
 
     try:

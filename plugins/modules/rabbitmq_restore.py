@@ -12,10 +12,11 @@ version_added: 0.1.0
 author:
   - Holdfast founders (@holdfast)
 description:
-  - Virtual hosts, users, queues, exchanges, bindings, policies and parameters of the copy are there afterwards. What
-    the cluster has besides stays, and so do the messages of queues that are there.
-  - Counts what came back, and fails when something of the copy is missing.
-  - Users have the passwords of the copy's time until M(holdfast.platform.rabbitmq_state) has run.
+  - Creates the virtual hosts, users, permissions, queues, exchanges, bindings, policies and parameters of the backup
+    that the cluster lacks, and fails if one of them is still missing afterwards.
+  - Never changes an object that exists, so current passwords, policies and messages stay.
+  - Run M(holdfast.platform.rabbitmq_state) first. An object that was declared at the time of the backup and is missing
+    after that was removed from the inventory, and is not restored.
 extends_documentation_fragment:
   - holdfast.platform.rabbitmq
 attributes:
@@ -54,24 +55,59 @@ steps:
   type: list
   elements: str
   returned: always
+differs:
+  description: Objects that exist in another form than in the backup, and were left unchanged.
+  type: list
+  elements: str
+  returned: always
+skipped:
+  description: Objects that were not restored, because they or something they need were removed from the inventory.
+  type: list
+  elements: str
+  returned: always
 figures:
   description: What the manifest says of the copy, such as C(vhosts), C(users) and C(queues).
   type: dict
   returned: always
 """
 
+import contextlib
 import json
 from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
 
 from ansible_collections.holdfast.platform.plugins.module_utils._cluster.alone import restoring
+from ansible_collections.holdfast.platform.plugins.module_utils._cluster.members import Unreachable, Unsure
 from ansible_collections.holdfast.platform.plugins.module_utils._copies import restic
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
 from ansible_collections.holdfast.platform.plugins.module_utils._rabbitmq import client as rabbitmq
 from ansible_collections.holdfast.platform.plugins.module_utils._rabbitmq import plan as rules
-from ansible_collections.holdfast.platform.plugins.module_utils._rabbitmq.model import live
+from ansible_collections.holdfast.platform.plugins.module_utils._rabbitmq.model import live, told
+from ansible_collections.holdfast.platform.plugins.module_utils._rabbitmq.restore import select
 from ansible_collections.holdfast.platform.plugins.module_utils._rabbitmq.snapshot import DEFINITIONS
+
+
+def recreate(client: rabbitmq.Client, member: str, backup: dict[str, Any], *, check: bool) -> dict[str, Any]:
+    """Import the objects of a backup that are missing, and count them. Raises Failed."""
+    try:
+        current = rules.look(client, member)
+    except Unreachable:
+        if not check:
+            raise
+        current = {}  # a real run bootstraps the cluster first
+    chosen = select(backup, current)
+    if chosen.entries and not check:
+        sections: dict[str, list[dict[str, Any]]] = {}
+        for key, entry in chosen.entries.items():
+            sections.setdefault(key[0], []).append(entry)
+        with contextlib.suppress(Unsure):  # the count below shows what was done
+            rules.write(client, member, sections)
+        has = live(rules.look(client, member))
+        if left := [told(key) for key in chosen.entries if key not in has]:
+            raise Failed(f"{len(left)} of {len(chosen.entries)} objects were not restored: {', '.join(left[:10])}")
+    lists = {"steps": chosen.entries, "differs": chosen.differs, "skipped": chosen.skipped}
+    return {"changed": bool(chosen.entries), **{name: list(map(told, keys)) for name, keys in lists.items()}}
 
 
 def restore(given: dict[str, Any], *, check: bool) -> dict[str, Any]:
@@ -80,16 +116,7 @@ def restore(given: dict[str, Any], *, check: bool) -> dict[str, Any]:
     place = settings.home / "restore" / copy.id
     manifest = restic.fetch(settings, copy, place)
     kept = json.loads((place / DEFINITIONS).read_text(encoding="utf-8"))
-    client = rabbitmq.client(given)
-    missing = rules.missing(kept, {} if check else rules.look(client, given["name"]))
-    if missing and not check:
-        body = {name: value for name, value in kept.items() if isinstance(value, list)}
-        body["global_parameters"] = [one for one in body["global_parameters"] if one["name"] == rules.LEDGER]
-        client.ask(given["name"], "/definitions", method="POST", body=body, seconds=rabbitmq.ALL)
-        left = rules.missing(kept, rules.look(client, given["name"]))
-        if left:
-            raise Failed(f"{len(left)} of {len(live(kept))} objects did not come back: {', '.join(left[:10])}")
-    return {"changed": bool(missing), "steps": missing, "figures": manifest["figures"]}
+    return recreate(rabbitmq.client(given), given["name"], kept, check=check) | {"figures": manifest["figures"]}
 
 
 def main() -> None:

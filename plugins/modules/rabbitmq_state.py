@@ -13,9 +13,9 @@ author:
   - Holdfast founders (@holdfast)
 description:
   - Virtual hosts with their limits, exchanges, queues, bindings, policies and parameters, and users with their rights.
-    All of it is read in one call and written in one.
-  - What was declared before and is declared no more is removed, unless somebody has changed it since, or it holds
-    messages. What was never declared is left alone.
+    All of it is read in one call and written in at most three.
+  - What was declared before and is declared no more is removed, unless somebody has changed it since, or it has
+    messages, consumers or objects of others. What was never declared is left alone.
   - Fails before it changes anything when a queue or an exchange is there in another form, for that can't be changed.
 extends_documentation_fragment:
   - holdfast.platform.rabbitmq
@@ -67,6 +67,17 @@ options:
         description: Regular expressions C(write) and C(read) by virtual host and exchange.
         type: dict
         default: {}
+  definitions:
+    description:
+      - Definitions exports as JSON, a list with C(file) and C(content) of each. Their objects are declared too.
+        O(vhosts) and O(users) take precedence.
+    type: json
+  only_degraded:
+    description:
+      - Only delete the queues that are no longer declared and lack replicas, because they block every restart.
+      - Does nothing while a member is down.
+    type: bool
+    default: false
   give_up:
     description: What may go with its messages, by the names that a warning gave.
     type: list
@@ -105,7 +116,7 @@ from ansible_collections.holdfast.platform.plugins.module_utils._cluster import 
 from ansible_collections.holdfast.platform.plugins.module_utils._cluster.members import SOON, Unsure
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
 from ansible_collections.holdfast.platform.plugins.module_utils._rabbitmq import client as rabbitmq
-from ansible_collections.holdfast.platform.plugins.module_utils._rabbitmq import model
+from ansible_collections.holdfast.platform.plugins.module_utils._rabbitmq import export, model, replicas
 from ansible_collections.holdfast.platform.plugins.module_utils._rabbitmq import plan as rules
 
 #: The first one does the work; answers may be lost.
@@ -114,13 +125,24 @@ ATTEMPTS = 3
 
 def planned(client: rabbitmq.Client, member: str, given: dict[str, Any]) -> rules.Plan:
     """Read, and decide what is missing. Raises Failed."""
-    wanted = {**model.vhosts(json.loads(given["vhosts"])), **model.users(given["users"])}
-    passwords = {str(user["name"]): user.get("password") for user in given["users"]}
+    wanted, passwords = export.declared(json.loads(given["definitions"] or "[]"))
+    wanted |= {**model.vhosts(json.loads(given["vhosts"])), **model.users(given["users"])}
+    passwords |= {str(user["name"]): user.get("password") for user in given["users"]}
     found = rules.plan(wanted, passwords, rules.look(client, member))
     if found.obstacles:
         raise Failed("; ".join(found.obstacles))
-    rules.spare(client, member, given["nodes"].get(member, ""), found, given["give_up"])
+    node = given["nodes"].get(member, "")
+    if given["only_degraded"]:
+        found = rules.removals_of(found, degraded(client, member, node) if found.goes else [])
+    rules.spare(client, member, node, found, given["give_up"])
     return found
+
+
+def degraded(client: rabbitmq.Client, member: str, node: str) -> list[tuple[str, str]]:
+    """List the queues that lack replicas although all members run. Raises Failed."""
+    nodes = rabbitmq.look(client, member).nodes
+    queues = replicas.survey(node) if all(nodes.values()) else []
+    return [(queue["vhost"], queue["name"]) for queue in queues if replicas.degraded(queue, len(nodes))]
 
 
 def reconcile(given: dict[str, Any], *, check: bool) -> dict[str, Any]:
@@ -130,21 +152,31 @@ def reconcile(given: dict[str, Any], *, check: bool) -> dict[str, Any]:
     try:
         url, _ = client.first("/api/whoami", timeout=SOON)
     except cluster_rest.UnavailableError as error:
+        if given["only_degraded"]:  # the restart may be the cure
+            return {"changed": False, "steps": [], "left": []}
         if check and error.absent:
             return {"changed": True, "steps": [f"all that is declared, once it runs ({error})"], "left": []}
         raise Failed(str(error)) from error
     member = dict(zip(client.urls, client.members))[url]
     found = rest = planned(client, member, given)
+    steps = list(found.words)
     for _ in range(0 if check else ATTEMPTS):
         if not rest.due:
             break
         with contextlib.suppress(Unsure):  # the next look tells what was done
             rules.carry_out(client, member, rest)
         rest = planned(client, member, given)
+        steps += rest.words  # such as a queue whose only consumer was a shovel that is gone now
     if rest.due and not check:
-        raise Failed(f"RabbitMQ was told {ATTEMPTS} times, and does not have it: {', '.join(rest.words)}")
+        pending = "; ".join(rest.words[:10]) or f"global parameter {rules.LEDGER}"
+        raise Failed(f"these changes had no effect after {ATTEMPTS} attempts: {pending}. Check the log of {member}")
     difference = {"before": "\n".join([*found.before, ""]), "after": "\n".join([*found.after, ""])}
-    return {"changed": found.due, "steps": found.words, "left": found.left, "diff": difference}
+    return {
+        "changed": found.due,
+        "steps": list(dict.fromkeys(steps)),
+        "left": found.left + rest.spared,
+        "diff": difference,
+    }
 
 
 def main() -> None:
@@ -166,6 +198,8 @@ def main() -> None:
                     "topic_permissions": {"type": "dict", "default": {}},
                 },
             },
+            "definitions": {"type": "json", "no_log": True},
+            "only_degraded": {"type": "bool", "default": False},
             "give_up": {"type": "list", "elements": "str", "default": []},
         },
         supports_check_mode=True,

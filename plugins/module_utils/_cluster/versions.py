@@ -11,6 +11,7 @@ from typing import Any
 KINDS = (
     "elasticsearch",
     "etcd-server",
+    "rabbitmq-server",
 )
 
 
@@ -24,4 +25,8 @@ def get(kind: str) -> Callable[..., Any]:
         from ansible_collections.holdfast.platform.plugins.module_utils._etcd import versions as etcd
 
         return etcd.REFUSALS[kind]
+    if kind in ["rabbitmq-server"]:
+        from ansible_collections.holdfast.platform.plugins.module_utils._rabbitmq import versions as rabbitmq
+
+        return rabbitmq.REFUSALS[kind]
     raise KeyError(kind)

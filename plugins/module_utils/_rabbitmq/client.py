@@ -23,6 +23,7 @@ ACCESS: dict[str, dict[str, Any]] = {**members.ACCESS, "nodes": {"type": "dict",
 ALL = 120
 #: Seconds for a vhost to go: its queues are deleted one by one, some twenty a second, for as long as somebody waits.
 EMPTIED = 3600
+CRITICAL = "queues would lose their majority"
 
 
 class Client(members.Client):
@@ -46,7 +47,7 @@ class Client(members.Client):
         except (ValueError, LookupError, AttributeError, TypeError):
             return f"HTTP {status}: {text[:500] or 'no reason given'}"
         if queues:
-            return f"queues would lose their majority: {', '.join(queues[:10])}"
+            return f"{CRITICAL}: {', '.join(queues[:10])}"
         return f"alarms are up: {', '.join(alarms)}" if alarms else str(said.get("reason") or text[:500])
 
     def objection(self, member: str, check: str) -> str:
@@ -56,7 +57,8 @@ class Client(members.Client):
         except Refused as refusal:
             if refusal.status != HTTPStatus.SERVICE_UNAVAILABLE:
                 raise
-            return str(refusal)
+            # The answer is about the cluster: the address of the member that gave it would mislead.
+            return str(refusal).removeprefix(f"{self.members[member]}: ")
         return ""
 
 

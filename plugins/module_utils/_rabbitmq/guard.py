@@ -14,9 +14,14 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Any
 
+from ansible_collections.holdfast.platform.plugins.module_utils._cluster.guard import Passing
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
 from ansible_collections.holdfast.platform.plugins.module_utils._rabbitmq import client as rabbitmq
 from ansible_collections.holdfast.platform.plugins.module_utils._rabbitmq.client import Client, View
+from ansible_collections.holdfast.platform.plugins.module_utils._rabbitmq.replicas import WANTED
+
+#: Within 30 seconds after a node has joined, RabbitMQ adds it to the coordinator of streams.
+COORDINATOR = f"{rabbitmq.CRITICAL}: rabbit_stream_coordinator"
 
 
 @dataclass(frozen=True)
@@ -62,7 +67,18 @@ class State:
         if self.down(name) or (isinstance(own, View) and len(own.nodes) == 1):
             return []
         found = [reason for other in self.views if other != name and (reason := self._unfit(other))]
-        return list(dict.fromkeys([*found, *self.alarms, *filter(None, [self.needed.get(name)])]))
+        found += [
+            f"{alarm} (free memory or disk space there, or correct rabbitmq_memory or rabbitmq_disk_free)"
+            for alarm in self.alarms
+        ]
+        needed = self.needed.get(name, "")
+        if needed == COORDINATOR and len(self.nodes) >= WANTED:
+            found.append(Passing(needed))
+        elif needed.startswith(rabbitmq.CRITICAL):
+            found.append(f"{needed} (the playbook `verify` names the replicas that are missing or offline)")
+        elif needed:
+            found.append(needed)
+        return list(dict.fromkeys(found))
 
     def missing(self, name: str, before: State) -> list[str]:
         """Say what the member still lacks. A queue that could spare nobody before is no reason to wait."""

@@ -11,10 +11,12 @@ from typing import Any
 
 from ansible_collections.holdfast.platform.plugins.module_utils._cluster.members import path
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
-from ansible_collections.holdfast.platform.plugins.module_utils._rabbitmq.client import ALL, Client, View
+from ansible_collections.holdfast.platform.plugins.module_utils._rabbitmq import replicas
+from ansible_collections.holdfast.platform.plugins.module_utils._rabbitmq.client import Client, View
+from ansible_collections.holdfast.platform.plugins.module_utils._rabbitmq.model import OWN_VHOST as VHOST
 
-#: The virtual host in which it tries itself; the role declares it.
-VHOST = "holdfast"
+#: The feature flag that migrates the metadata store from Mnesia to Khepri. It is "stable" from 4.2 on.
+KHEPRI = "khepri_db"
 #: Milliseconds after which the queue of a trial is gone.
 LIFE = 600000
 
@@ -35,32 +37,35 @@ def judge(nodes: Mapping[str, str], views: Mapping[str, View | str]) -> list[str
     return found
 
 
+def running_versions(client: Client, members: Iterable[str]) -> list[str]:
+    """Return the distinct versions that the members run. Raises Failed."""
+    return sorted({client.ask(member, "/overview?columns=rabbitmq_version")["rabbitmq_version"] for member in members})
+
+
 def versions(client: Client, members: Iterable[str]) -> list[str]:
     """Say which versions the members have when there are several. Raises Failed."""
-    asked = (client.ask(member, "/overview?columns=rabbitmq_version")["rabbitmq_version"] for member in members)
-    found = sorted(set(asked))
+    found = running_versions(client, members)
     return [f"the members have different versions: {', '.join(found)}"] if len(found) > 1 else []
 
 
-def replicas(queues: Iterable[Mapping[str, Any]], members: int) -> list[str]:
-    """Say which quorum queues and streams have too few replicas, or some that don't follow."""
-    wanted = min(3, members)
-    few, lame = [], []
-    for queue in queues:
-        if queue.get("type") not in ("quorum", "stream") or "members" not in queue:
-            continue
-        name = f"{queue['vhost']}/{queue['name']}"
-        if len(queue["members"]) < wanted:
-            few.append(name)
-        elif set(queue["members"]) - set(queue.get("online", ())):
-            lame.append(name)
-    said = ((f"have fewer than {wanted} replicas", few), ("have replicas that don't follow", lame))
-    return [f"{len(names)} queues {what}, such as {', '.join(names[:5])}" for what, names in said if names]
+def replication(queues: Iterable[Mapping[str, Any]], members: int) -> list[str]:
+    """Name the quorum queues and streams that have too few replicas, or offline ones."""
+    wrong = [(queue, reason) for queue in queues if (reason := replicas.degraded(queue, members))]
+    found = [f"{queue['type']} queue {queue['vhost']}/{queue['name']} {reason}" for queue, reason in wrong[:5]]
+    if len(wrong) > len(found):
+        found.append(f"{len(wrong) - len(found)} more queues are degraded")
+    if any(queue["type"] == "stream" for queue, _ in wrong):
+        found.append("a run of base and rabbitmq opens the stream replication ports and adds missing replicas")
+    return found
 
 
-def off(found: Iterable[Mapping[str, Any]]) -> list[str]:
-    """Name the feature flags that are off, and which the next version may ask for."""
-    return sorted(flag["name"] for flag in found if flag["stability"] == "stable" and flag["state"] != "enabled")
+def off(found: Iterable[Mapping[str, Any]], *, khepri: bool = False) -> list[str]:
+    """Name the stable feature flags that are off, which the next version may require. Khepri only on request."""
+    return sorted(
+        flag["name"]
+        for flag in found
+        if flag["state"] != "enabled" and flag["stability"] == "stable" and (khepri or flag["name"] != KHEPRI)
+    )
 
 
 def probe(client: Client, member: str) -> list[str]:
@@ -81,15 +86,14 @@ def probe(client: Client, member: str) -> list[str]:
     return [] if text in (one["payload"] for one in got) else [f"{member}: a message was taken, and is not there"]
 
 
-def problems(client: Client, living: Sequence[str], members: int) -> list[str]:
+def problems(client: Client, living: Sequence[str], nodes: Mapping[str, str]) -> list[str]:
     """Say what is the same for all: versions, and what the first of the living knows of alarms, replicas and flags."""
     member = living[0]
     found: list[str] = []
     try:
         found += versions(client, living)
         found += filter(None, [client.objection(member, "alarms")])
-        columns = "columns=name,vhost,type,members,online"
-        found += replicas(client.ask(member, f"/queues?disable_stats=true&{columns}", seconds=ALL), members)
+        found += replication(replicas.survey(nodes[member]), len(nodes))
         if flags := off(client.ask(member, "/feature-flags")):
             found.append(f"feature flags are off: {', '.join(flags)}; make upgrade SERVICE=rabbitmq turns them on")
     except Failed as error:

@@ -1,42 +1,90 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""How many messages queues hold, as they say themselves.
+"""What would be lost with a queue, as the queue process itself reports it.
 
-The figures of the management interface are some seconds old: whoever deletes a queue because it was empty then deletes
-what has come since.
+The statistics of the management API are several seconds old. `rabbit_amqqueue:stat` omits unacknowledged messages, and
+returns 0 for a quorum queue or a stream whose leader does not answer.
 """
 
 from __future__ import annotations
 
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed, run
+from collections.abc import Iterable, Sequence
+from dataclasses import dataclass
 
-#: Names go in as bytes, so that they can't be taken for code.
-QUEUE = "[Queue || {{ok, Queue}} <- [rabbit_amqqueue:lookup(rabbit_misc:r({vhost}, queue, {name}))]]"
-VHOST = "rabbit_amqqueue:list({vhost})"
-#: `rabbit_amqqueue:stat` says 0 of a quorum queue that takes longer than 250 ms, and leaves out what consumers have.
-SUM = (
-    "lists:sum([case amqqueue:get_type(Queue) of"
-    " rabbit_quorum_queue -> {{ok, {{_, Held}}, _}} ="
-    " ra:leader_query(amqqueue:get_pid(Queue), fun rabbit_fifo:query_messages_total/1, 10000), Held;"
-    " _ -> {{ok, Held, _}} = rabbit_amqqueue:stat(Queue), Held end || Queue <- {queues}])."
-)
+from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
+from ansible_collections.holdfast.platform.plugins.module_utils._rabbitmq import erlang
+
+#: Virtual host and name.
+Queue = tuple[str, str]
+#: Queues per call. Linux limits one argument to 128 KiB, and each of the two names can have 255 bytes.
+BATCH = 50
+
+USAGE = """
+    Ask = fun(Queue, Query) ->
+        {ok, {_, Answer}, _} = ra:leader_query(amqqueue:get_pid(Queue), {rabbit_fifo, Query, []}, 10000), Answer
+    end,
+    Info = fun(Queue, Key) -> [{Key, Value}] = rabbit_amqqueue:info(Queue, [Key]), Value end,
+    Count = fun
+        (rabbit_quorum_queue, Queue) -> [Ask(Queue, query_messages_total), Ask(Queue, query_consumer_count)];
+        (rabbit_stream_queue, Queue) ->
+            Writer = amqqueue:get_pid(Queue),
+            {Last, _} = maps:get(node(Writer), osiris_writer:query_replication_state(Writer)),
+            First = maps:get(first_chunk_id, osiris:get_stats(Writer)),
+            [Last + 1 - max(First, 0), Info(Queue, consumers)];
+        (_, Queue) -> [Info(Queue, messages), Info(Queue, consumers)]
+    end,
+    [try
+        {ok, Found} = rabbit_amqqueue:lookup(rabbit_misc:r(VHost, queue, Name)),
+        [Messages, Consumers] = Count(amqqueue:get_type(Found), Found),
+        true = is_integer(Messages) andalso is_integer(Consumers),
+        [Messages, Consumers]
+    catch _:_ -> [] end || [VHost, Name] <- Input]
+"""
+#: `rabbit_amqqueue:list` hides the classic queues of a node that is down.
+ONLY_ON = """
+    Nodes = fun
+        (rabbit_classic_queue, Queue) -> [node(amqqueue:get_pid(Queue))];
+        (_, Queue) -> case rabbit_amqqueue:info(Queue, [members]) of [{members, Members}] -> Members end
+    end,
+    [[element(2, amqqueue:get_name(Queue)), element(4, amqqueue:get_name(Queue))]
+     || Queue <- rabbit_amqqueue:list_durable(), amqqueue:get_exclusive_owner(Queue) =:= none,
+        Nodes(amqqueue:get_type(Queue), Queue) =:= [binary_to_atom(Input)]]
+"""
 
 
-def count(node: str, vhost: str, queue: str | None = None) -> int | None:
-    """Count the messages of a queue, or of all in a virtual host; None when one of them does not answer.
+@dataclass(frozen=True)
+class Usage:
+    """The messages of a queue, unacknowledged ones included, and its consumers."""
 
-    node: a member that runs, as RabbitMQ calls it.
-    """
-    words = {"vhost": _binary(vhost), "name": _binary(queue or "")}
-    queues = (VHOST if queue is None else QUEUE).format(**words)
-    try:
-        done = run(["rabbitmqctl", "-q", "-n", node, "eval", SUM.format(queues=queues)], timeout=60)
-    except Failed:
-        return None
-    return int(done.out) if done.out.strip().isdigit() else None
+    messages: int
+    consumers: int
 
 
-def _binary(text: str) -> str:
-    """Write a text as Erlang's binary."""
-    return f"<<{','.join(map(str, text.encode()))}>>"
+def usage(node: str, queues: Sequence[Queue]) -> dict[Queue, Usage | None]:
+    """Query the queues through a running node. None stands for a queue that did not answer."""
+    found: dict[Queue, Usage | None] = dict.fromkeys(queues)
+    for start in range(0, len(queues), BATCH):
+        batch = queues[start : start + BATCH]
+        try:
+            counts = erlang.evaluate(node, USAGE, batch)
+        except Failed:
+            break
+        found.update({queue: Usage(*count) for queue, count in zip(batch, counts) if count})
+    return found
+
+
+def at_risk(usages: Iterable[Usage | None]) -> str:
+    """Return why these queues must not be deleted unconfirmed, as the predicate of a sentence; empty if they may."""
+    counts = list(usages)
+    known = [one for one in counts if one]
+    if messages := sum(one.messages for one in known):
+        return f"holds {messages} messages"
+    if consumers := sum(one.consumers for one in known):
+        return f"has {consumers} consumers"
+    return "did not report its message count" if len(known) < len(counts) else ""
+
+
+def only_on(node: str, other: str) -> list[Queue]:
+    """List the durable queues whose only replica is on the node `other`, running or not. Raises Failed."""
+    return sorted((vhost, name) for vhost, name in erlang.evaluate(node, ONLY_ON, other))

@@ -10,14 +10,17 @@ that, after it asked the live members, and the same run lets it join them: the m
 from __future__ import annotations
 
 import time
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from pathlib import Path
 
+from ansible_collections.holdfast.platform.plugins.module_utils._cluster.give_up import Loss
 from ansible_collections.holdfast.platform.plugins.module_utils._host import durable
 from ansible_collections.holdfast.platform.plugins.module_utils._host.as_owner import as_owner
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed, run
+from ansible_collections.holdfast.platform.plugins.module_utils._host.version import parse
 from ansible_collections.holdfast.platform.plugins.module_utils._host.wait import until
+from ansible_collections.holdfast.platform.plugins.module_utils._rabbitmq import held, replicas
 from ansible_collections.holdfast.platform.plugins.module_utils._rabbitmq.client import Client, View, living
 from ansible_collections.holdfast.platform.plugins.module_utils._rabbitmq.client import views as ask
 
@@ -104,6 +107,15 @@ def _holds_nothing(client: Client, member: str) -> bool:
     return [host["name"] for host in hosts] == ["/"] and not client.ask(member, "/queues?columns=name")
 
 
+def require_version(name: str, installed: str, running: Sequence[str]) -> None:
+    """Raise Failed if a new member's package has a version that no member runs."""
+    if running and parse(installed.rpartition(":")[2]) not in map(parse, running):
+        raise Failed(
+            f"{name} has rabbitmq-server {installed}, and the cluster runs {', '.join(running)}. Install that version "
+            "there, or set rabbitmq_install_version to let it join with another one"
+        )
+
+
 def allow(mark: Path = FIRST_START) -> None:
     """Let the server start without data."""
     mark.parent.mkdir(mode=0o755, parents=True, exist_ok=True)
@@ -116,6 +128,18 @@ def set_aside(place: Path, node: str) -> Path:
     with as_owner(place):
         (place / node).rename(target)
     return target
+
+
+def losses(node: str, through: str, *, runs: bool) -> list[Loss]:
+    """Return what the removal of a node would lose: the queues that exist only there, unless they are unused.
+
+    through: a running node. Raises Failed.
+    """
+    queues = held.only_on(through, node)
+    usage = held.usage(through, queues) if runs else dict.fromkeys(queues)
+    used = [f"{'/'.join(queue)} {reason}" for queue in queues if (reason := held.at_risk([usage[queue]]))]
+    what = f"removing {node} deletes {len(used)} queues that have no other replica: {', '.join(used[:10])}"
+    return [Loss(f"rabbitmq/{node}", what)] if used else []
 
 
 def forget(node: str, through: str) -> None:
@@ -141,10 +165,10 @@ def alone(name: str, node: str, views: Mapping[str, View | str]) -> str:
     return ""
 
 
-def join(client: Client, name: str, nodes: Mapping[str, str], seconds: float, mark: Path = FIRST_START) -> None:
+def join(client: Client, name: str, nodes: Mapping[str, str], seconds: float, mark: Path = FIRST_START) -> list[str]:
     """Let a member that has started without data join the others, if there are any, and give it replicas.
 
-    Raises Failed. It has nothing yet that could be lost. seconds: until the others have to see it.
+    Returns warnings. Raises Failed. It has nothing yet that could be lost. seconds: until the others have to see it.
     """
     node = nodes[name]
 
@@ -164,3 +188,4 @@ def join(client: Client, name: str, nodes: Mapping[str, str], seconds: float, ma
     wishes = {"vhost_pattern": ".*", "queue_pattern": ".*", "strategy": "even"}
     client.ask(name, f"/queues/quorum/replicas/on/{node}/grow", method="POST", body=wishes, seconds=120)
     mark.unlink(missing_ok=True)
+    return replicas.add(node, replicas.missing_here(client, name, node, len(nodes)))

@@ -15,7 +15,7 @@ import hmac
 import json
 import os
 import re
-from collections.abc import Collection, Mapping
+from collections.abc import Collection, Iterable, Mapping
 from dataclasses import dataclass, field
 from http import HTTPStatus
 from typing import Any
@@ -29,28 +29,33 @@ from ansible_collections.holdfast.platform.plugins.module_utils._rabbitmq.model 
     FIXED,
     LIMITS,
     OPERATOR,
+    SHA256,
+    Hash,
     Key,
     Objects,
+    Password,
     entry_of,
     live,
+    needs,
+    told,
+    vhost_of,
 )
 
 #: The global parameter that says what this site has declared.
 LEDGER = "holdfast-declared"
-ALGORITHM = "rabbit_password_hashing_sha256"
-#: In which order objects go: nothing that another one still needs.
+#: What a virtual host contains, beside bindings and permissions.
+CONTENT = ("queues", "exchanges", "policies", "parameters")
+#: In which order objects go: nothing that another one still needs. A running shovel would recreate its queues.
 GOING = (
-    *(
-        "bindings",
-        "queues",
-        "exchanges",
-        "policies",
-        "parameters",
-        "topic_permissions",
-        "permissions",
-        "users",
-        "vhosts",
-    ),
+    "parameters",
+    "bindings",
+    "queues",
+    "exchanges",
+    "policies",
+    "topic_permissions",
+    "permissions",
+    "users",
+    "vhosts",
 )
 
 
@@ -64,28 +69,22 @@ def hashed(password: str | None, salt: bytes) -> str:
 def kept(password: str | None, user: Mapping[str, Any] | None) -> str:
     """Return the hash that a user has already when it is the password's, else a new one."""
     now = str((user or {}).get("password_hash", ""))
-    if user and user.get("hashing_algorithm") == ALGORITHM:
+    if user and user.get("hashing_algorithm") == SHA256:
         same = hashed(password, base64.b64decode(now)[:4])
         if hmac.compare_digest(same, now):
             return now
     return hashed(password, os.urandom(4))
 
 
+def credential(password: Password, user: Mapping[str, Any] | None) -> dict[str, str]:
+    """Return the fields of a user's entry that hold the password."""
+    value, algorithm = password if isinstance(password, Hash) else (kept(password, user), SHA256)
+    return {"password_hash": value, "hashing_algorithm": algorithm}
+
+
 def fingerprint(made: Mapping[str, Any]) -> str:
     """Return what tells an object from another one at its place."""
     return hashlib.sha256(json.dumps(made, sort_keys=True).encode()).hexdigest()[:12]
-
-
-def told(key: Key) -> str:
-    """Name an object for people."""
-    section, *names = key
-    if section == "bindings":
-        vhost, source, _, destination, routing, _ = names
-        return f"binding {vhost}: {source} -> {destination} ({routing})"
-    if section == "parameters" and names[1] in (LIMITS, OPERATOR):
-        return f"limits of {names[0]}" if names[1] == LIMITS else f"operator policy {names[0]}/{names[2]}"
-    singular = {"policies": "policy"}.get(section, section[:-1]).replace("_", " ")
-    return f"{singular} {'/'.join(names)}"
 
 
 def shown(made: Any) -> str:
@@ -107,6 +106,12 @@ class Plan:
     left: list[str] = field(default_factory=list)
     before: list[str] = field(default_factory=list)
     after: list[str] = field(default_factory=list)
+    #: The live objects.
+    has: Objects = field(default_factory=dict)
+    #: User and name of the limits to delete: an import only adds to the limits of a user.
+    cleared: list[tuple[str, str]] = field(default_factory=list)
+    #: Warnings about objects whose deletion needs confirmation.
+    spared: list[str] = field(default_factory=list)
 
     @property
     def due(self) -> bool:
@@ -128,16 +133,17 @@ def ledger_value(ledger: Mapping[Key, str]) -> dict[str, Any]:
     return {"format": 1, "objects": sorted([*key, mark] for key, mark in ledger.items())}
 
 
-def plan(wanted: Objects, passwords: Mapping[str, str | None], definitions: Mapping[str, Any]) -> Plan:
+def plan(wanted: Objects, passwords: Mapping[str, Password], definitions: Mapping[str, Any]) -> Plan:
     """Decide what has to change. passwords: of the wanted users; definitions: what the live cluster says."""
     has, before = live(definitions), declared(definitions)
     accounts = {entry["name"]: entry for entry in definitions.get("users", [])}
-    found = Plan(former=before, ledger={key: fingerprint(made) for key, made in wanted.items()})
+    found = Plan(has=has, former=before, ledger={key: fingerprint(made) for key, made in wanted.items()})
     for key, made in wanted.items():
         now, entry = has.get(key), entry_of(key, made)
         if key[0] == "users":
             account = accounts.get(key[1], {})
-            entry |= {"password_hash": kept(passwords[key[1]], account), "hashing_algorithm": ALGORITHM}
+            entry |= credential(passwords[key[1]], account)
+            found.cleared += [(key[1], limit) for limit in (now or made)["limits"] if limit not in made["limits"]]
             if now == made and entry["password_hash"] != account["password_hash"]:
                 found.writes.setdefault(key[0], []).append(entry)
                 found.words.append(f"{told(key)}: another password")
@@ -150,7 +156,7 @@ def plan(wanted: Objects, passwords: Mapping[str, str | None], definitions: Mapp
             )
             continue
         found.writes.setdefault(key[0], []).append(entry)
-        found.words.append(f"{told(key)}: {'made' if now is None else 'changed'}")
+        found.words.append(f"{told(key)}: {'made' if now is None else _difference(now, made)}")
         found.before += [] if now is None else [f"{told(key)} {shown(now)}"]
         found.after.append(f"{told(key)} {shown(made)}")
     for key in sorted(set(before) - set(wanted), key=lambda one: (GOING.index(one[0]), one)):
@@ -160,9 +166,32 @@ def plan(wanted: Objects, passwords: Mapping[str, str | None], definitions: Mapp
             found.left.append(f"{told(key)} is declared no more, and stays: somebody has changed it since")
         else:
             found.goes.append(key)
+    going = set(found.goes)
+    found.obstacles += [
+        f"{told(key)} needs {told(needed)}, which is no longer declared: remove both or neither"
+        for key in wanted
+        for needed in needs(key)
+        if needed in going
+    ]
     vhosts = {key[1] for key in found.goes if key[0] == "vhosts"}
     found.goes = [key for key in found.goes if key[0] in ("vhosts", "users") or key[1] not in vhosts]
     return found
+
+
+def _difference(now: Mapping[str, Any], made: Mapping[str, Any]) -> str:
+    """Name the fields that differ, with their values where those are short and cannot hold a password."""
+    return ", ".join(
+        f"set {name}" if isinstance(value, (dict, list)) else f"set {name} from {shown(now[name])} to {shown(value)}"
+        for name, value in made.items()
+        if now[name] != value
+    )
+
+
+def removals_of(found: Plan, queues: Iterable[held.Queue]) -> Plan:
+    """Reduce a plan to the deletions that remove these queues."""
+    keys = {key for vhost, name in queues for key in (("queues", vhost, name), ("vhosts", vhost))}
+    goes = [key for key in found.goes if key in keys]
+    return Plan(goes=goes, former=found.former, ledger=dict(found.former), has=found.has)
 
 
 def look(client: Client, member: str) -> dict[str, Any]:
@@ -176,33 +205,65 @@ def spare(client: Client, member: str, node: str, found: Plan, given_up: Collect
 
     node: what RabbitMQ calls the member.
     """
+    queues: dict[Key, list[held.Queue]] = {key: [(key[1], key[2])] for key in found.goes if key[0] == "queues"}
+    for key in (key for key in found.goes if key[0] == "vhosts"):
+        # Unlike the definitions, this list has the exclusive queues.
+        listed = client.ask(member, f"/queues{path(key[1])}?disable_stats=true&columns=name", seconds=ALL)
+        queues[key] = [(key[1], queue["name"]) for queue in listed]
+    usage = held.usage(node, [queue for some in queues.values() for queue in some])
     for key in list(found.goes):
-        reason = ""
-        if key[0] in ("queues", "vhosts"):
-            messages = held.count(node, *key[1:])
-            reason = (
-                "nobody can say what it holds" if messages is None else f"holds {messages} messages" * bool(messages)
-            )
-        if key[0] == "vhosts" and not reason:
-            queues = client.ask(member, f"/queues{path(key[1])}?disable_stats=true&columns=name", seconds=ALL)
-            foreign = sorted(queue["name"] for queue in queues if ("queues", key[1], queue["name"]) not in found.former)
-            reason = f"has queues of others: {', '.join(foreign[:5])}" * bool(foreign)
-        loss = Loss("rabbitmq/" + "/".join(key[1:]), f"{told(key)} is declared no more, and {reason}")
+        inside = queues.get(key, [])
+        reason = held.at_risk(usage[queue] for queue in inside) or _used_by_others(found, key, inside)
+        names = [key[1], "exchange", key[2]] if key[0] == "exchanges" else key[1:]
+        loss = Loss("/".join(["rabbitmq", *names]), f"{told(key)} is declared no more, and {reason}")
         if reason and loss.name not in given_up:
             found.goes.remove(key)
-            found.left += withheld([loss], given_up)
-            found.ledger |= {other: mark for other, mark in found.former.items() if key[1:] == other[1 : len(key)]}
+            found.spared += withheld([loss], given_up)
+            owned = [other for other in found.former if vhost_of(other) == key[1]] if key[0] == "vhosts" else [key]
+            found.ledger |= {other: found.former[other] for other in owned}
     found.words += [f"{told(key)}: removed" for key in found.goes]
 
 
+def _used_by_others(found: Plan, key: Key, queues: Iterable[held.Queue]) -> str:
+    """Name the objects that this site did not declare, and that would be deleted with an exchange or virtual host."""
+    if key[0] == "exchanges":
+        lost = {other for other in found.has if other[0] == "bindings" and key in needs(other)}
+    elif key[0] == "vhosts":
+        lost = {other for other in found.has if other[0] in CONTENT and other[1] == key[1]}
+        lost |= {("queues", *queue) for queue in queues}
+    else:
+        return ""
+    foreign = [told(other) for other in sorted(lost - set(found.former))]
+    return f"has objects that this site did not declare: {', '.join(foreign[:5])}" if foreign else ""
+
+
+def write(client: Client, member: str, entries: Mapping[str, list[dict[str, Any]]]) -> None:
+    """Import entries, given by section. Raises Failed.
+
+    One import would check new queues against the old `max-queues`, and start shovels before their queues exist: a
+    shovel then creates its queues itself, without their arguments.
+    """
+    steps: list[dict[str, list[dict[str, Any]]]] = [{}, {}, {}]
+    for section, some in entries.items():
+        for entry in some:
+            link = section == "parameters" and entry["component"] not in (LIMITS, OPERATOR)
+            step = 2 if link else 1 if section in ("queues", "bindings") else 0
+            steps[step].setdefault(section, []).append(entry)
+    for body in filter(None, steps):
+        client.ask(member, "/definitions", method="POST", body=body, seconds=ALL)
+
+
 def carry_out(client: Client, member: str, found: Plan) -> None:
-    """Write what is missing in one call, remove what goes, and write down what is declared. Raises Failed.
+    """Write what is missing, remove what goes, and write down what is declared. Raises Failed.
 
     All of it may be done again: an answer that was lost is looked up by who calls this.
     """
-    if found.writes:
-        client.ask(member, "/definitions", method="POST", body=found.writes, seconds=ALL)
-    for key in found.goes:
+    write(client, member, found.writes)
+    for user, limit in found.cleared:
+        client.ask(member, f"/user-limits{path(user, limit)}", method="DELETE")
+    # A shovel that runs while its virtual host is deleted leaves an orphaned queue behind.
+    links = [key for key in found.has if key[0] == "parameters" and ("vhosts", key[1]) in found.goes]
+    for key in [*(key for key in links if key[2] not in (LIMITS, OPERATOR)), *found.goes]:
         try:
             seconds = EMPTIED if key[0] == "vhosts" else SOON
             client.ask(member, _address(client, member, key), method="DELETE", seconds=seconds)
@@ -228,9 +289,3 @@ def _address(client: Client, member: str, key: Key) -> str:
         if binding["routing_key"] == routing and binding["arguments"] == json.loads(arguments):
             return f"{place}{path(binding['properties_key'])}"
     return f"{place}/none"
-
-
-def missing(kept: Mapping[str, Any], definitions: Mapping[str, Any]) -> list[str]:
-    """Name what a copy has and a cluster has not."""
-    has = live(definitions)
-    return [told(key) for key in live(kept) if key not in has]

@@ -29,11 +29,12 @@ def given(certificate: Path, **members: Server) -> dict[str, Any]:
     """The module's options; the first member is this host."""
     access = {"ca": str(certificate), "user": "holdfast", "password": "x", "name": next(iter(members))}
     urls = {name: one.url for name, one in sorted(members.items())}
-    return {**access, "members": urls, "nodes": {}, "vhosts": '{"shop": {}}', "users": [], "give_up": []}
+    declared = {"vhosts": '{"shop": {}}', "users": [], "definitions": None}
+    return {**access, **declared, "members": urls, "nodes": {}, "give_up": [], "only_degraded": False}
 
 
 def test_it_reads_once_before_it_writes(server: Server, certificate: Path) -> None:
-    with pytest.raises(Failed, match=r"told 3 times, and does not have it: vhost shop: made"):
+    with pytest.raises(Failed, match=r"no effect after 3 attempts: vhost shop: made"):
         reconcile(given(certificate, a=server), check=False)
     assert [f"{one[0]} {one[1]}" for one in server.asked[:3]] == [
         "GET /api/whoami",

@@ -10,10 +10,11 @@ from typing import Any
 
 import pytest
 
+from ansible_collections.holdfast.platform.plugins.module_utils._cluster.guard import Passing
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
 from ansible_collections.holdfast.platform.plugins.module_utils._rabbitmq import health, member
 from ansible_collections.holdfast.platform.plugins.module_utils._rabbitmq.client import Client, View, views
-from ansible_collections.holdfast.platform.plugins.module_utils._rabbitmq.guard import State
+from ansible_collections.holdfast.platform.plugins.module_utils._rabbitmq.guard import COORDINATOR, State
 from tests.unit.plugins.conftest import Serve
 
 NODES = {name: f"rabbit@{name}.x" for name in ("a", "b", "c")}
@@ -32,7 +33,10 @@ def state(needed: dict[str, str] | None = None, alarms: tuple[str, ...] = (), **
         (state(c="refused", a=WITHOUT_C, b=WITHOUT_C), ["b sees that rabbit@c.x does not run", "c is down: refused"]),
         (state(needed={"a": "queue x has no majority"}), ["queue x has no majority"]),
         (state(needed={"b": "queue x has no majority"}), []),
-        (state(alarms=("memory",)), ["memory"]),
+        (
+            state(alarms=("memory",)),
+            ["memory (free memory or disk space there, or correct rabbitmq_memory or rabbitmq_disk_free)"],
+        ),
         (state(b=View(WHOLE.nodes, ["rabbit@c.x"])), ["b has lost touch with rabbit@c.x"]),
         (State({"a": "rabbit@a.x"}, {"a": View({"rabbit@a.x": True})}), []),
     ],
@@ -132,12 +136,26 @@ def test_all_that_is_wrong_is_told() -> None:
         "c gives no answer: refused",
         "rabbit@d.x is a member, and nobody declared it; one that is gone for good is taken out by make remove",
     ]
-    queue = {"vhost": "/", "name": "q", "type": "quorum", "members": ["a", "b", "c"], "online": ["a", "b", "c"]}
-    assert health.replicas([queue, {"vhost": "/", "name": "old", "type": "classic"}], 3) == []
-    assert health.replicas([{**queue, "members": ["a"]}], 3) == ["1 queues have fewer than 3 replicas, such as //q"]
-    assert health.replicas([{**queue, "online": ["a", "b"]}], 3) == [
-        "1 queues have replicas that don't follow, such as //q"
-    ]
+    queue = {"vhost": "v", "name": "q", "type": "quorum", "members": ["a", "b", "c"], "online": ["a", "b", "c"]}
+    assert health.replication([queue], 3) == []
+    short = {**queue, "members": ["a"]}
+    assert health.replication([short], 3) == ["quorum queue v/q has 1 of 3 replicas"]
+    assert health.replication([short] * 7, 3)[5:] == ["2 more queues are degraded"]
+    stuck = {**queue, "type": "stream", "online": ["a"]}
+    assert health.replication([stuck], 3)[0] == "stream queue v/q is not replicated to b, c"
+
+
+def test_the_guard_waits_for_the_stream_coordinator_after_a_join() -> None:
+    (reason,) = state(needed={"a": COORDINATOR}).reasons("a")
+    assert isinstance(reason, Passing)
+    (reason,) = state(needed={"a": f"{COORDINATOR}, queue 'q' in vhost 'v'"}).reasons("a")
+    assert not isinstance(reason, Passing)
+
+
+def test_an_objection_does_not_name_the_member_that_was_asked(serve: Serve, certificate: Path) -> None:
+    alarm = (503, b'{"alarms": [{"resource": "disk space", "node": "rabbit@b.x"}]}')
+    client = Client({"a": serve({"/api/health/checks/alarms": alarm}).url}, str(certificate), "holdfast", "x")
+    assert client.objection("a", "alarms") == "alarms are up: disk space of rabbit@b.x"
 
 
 def test_members_are_asked_for_their_versions_when_health_is_judged(serve: Serve, certificate: Path) -> None:

@@ -14,7 +14,7 @@ from typing import Any
 import pytest
 
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
-from ansible_collections.holdfast.platform.plugins.module_utils._rabbitmq import model
+from ansible_collections.holdfast.platform.plugins.module_utils._rabbitmq import model, restore
 from ansible_collections.holdfast.platform.plugins.module_utils._rabbitmq import plan as rules
 
 VHOSTS: dict[str, Any] = {
@@ -44,8 +44,6 @@ def applied(objects: model.Objects, plan: rules.Plan, before: dict[str, Any]) ->
         keys = {model.identity(section, entry) for entry in entries}
         kept = [entry for entry in after.get(section, []) if model.identity(section, entry) not in keys]
         after[section] = [*kept, *json.loads(json.dumps(entries))]
-    for vhost in after["vhosts"]:
-        vhost["metadata"] = {"tags": vhost["tags"]}
     after["global_parameters"] = [{"name": rules.LEDGER, "value": rules.ledger_value(plan.ledger)}]
     return after
 
@@ -101,12 +99,12 @@ def test_only_what_was_declared_and_nobody_has_changed_goes() -> None:
     live["exchanges"][0]["type"] = "fanout"  # deleted by hand, and made anew
     plan = rules.plan(wanted({"shop": {}}, []), {}, live)
     assert [rules.told(key) for key in plan.goes] == [
-        "binding shop: events -> orders (order.#)",
-        "queue shop/orders",
-        "policy shop/short",
         "operator policy shop/most",
         "parameter shop/shovel/move",
         "limits of shop",
+        "binding shop: events -> orders (order.#)",
+        "queue shop/orders",
+        "policy shop/short",
         "permission shop/shop",
         "user shop",
     ]
@@ -136,6 +134,12 @@ def test_a_newer_ledger_is_refused() -> None:
         ({"a": {"limits": {"max-queues": "many"}}}, "limits.max-queues: 'many' is no whole number"),
         ({"a": {"bindings": [{"source": "x"}]}}, r"bindings\[0\]: needs a source, and a queue"),
         ({"a": {"policies": {"p": {"definition": {"max-length": 1}}}}}, "policies.p: needs a pattern"),
+        ({"a": {"policies": {"p": {"pattern": ["x", "y"]}}}}, "policies.p.pattern: must be one string"),
+        ({"a": {"default_queue_type": "lazy"}}, "default_queue_type: 'lazy' is not one of quorum, stream, classic"),
+        ({"a": {"queues": {"b": {"auto_delete": True}}}}, "queues.b: only a queue with `type: classic`"),
+        ({"a": {"exchanges": {"amq.topic": {}}}}, "exchanges.amq.topic: RabbitMQ reserves"),
+        ({"a": {"limits": {"max-channels": 1}}}, "limits.max-channels: is not known"),
+        ({"a": {"limits": {"max-queues": True}}}, "limits.max-queues: True is no whole number"),
     ],
 )
 def test_what_is_wrong_is_named_with_its_place(vhosts: dict[str, Any], reason: str) -> None:
@@ -162,3 +166,64 @@ def test_a_virtual_host_has_the_time_to_go() -> None:
 
     rules.carry_out(Asked(), "a", rules.plan(wanted({}, USERS), passwords(), settled()))
     assert waits["DELETE /vhosts/shop"] >= 1800
+    assert list(waits)[:2] == ["DELETE /parameters/shovel/shop/move", "DELETE /vhosts/shop"]
+
+
+METADATA = {"description": "d", "tags": ["t"], "default_queue_type": "stream"}
+
+
+@pytest.mark.parametrize(
+    "exported",
+    [
+        pytest.param({**METADATA, "metadata": {"description": "d", "default_queue_type": "undefined"}}, id="4.0"),
+        pytest.param({"description": "d", "tags": ["t"], "metadata": METADATA}, id="4.1.1"),
+        pytest.param({"metadata": METADATA}, id="4.3"),
+    ],
+)
+def test_every_export_format_of_a_virtual_host_is_read(exported: dict[str, Any]) -> None:
+    assert not rules.plan(model.vhosts({"a": METADATA}), {}, {"vhosts": [{"name": "a", **exported}]}).writes
+
+
+def test_a_changed_field_is_named_and_sent_as_metadata() -> None:
+    plan = rules.plan(model.vhosts({"a": {}}), {}, {"vhosts": [{"name": "a", "default_queue_type": "classic"}]})
+    assert plan.words == ['vhost a: set default_queue_type from "classic" to "quorum"']
+    assert plan.writes["vhosts"][0]["metadata"]["default_queue_type"] == "quorum"
+
+
+def test_a_removed_user_limit_is_deleted() -> None:
+    limited = [{**USERS[0], "limits": {"max-channels": 5}}]
+    assert rules.plan(wanted(), passwords(), settled(users=limited)).cleared == [("shop", "max-channels")]
+
+
+def test_an_object_that_a_declared_one_needs_is_not_removed() -> None:
+    vhosts = {"shop": {**VHOSTS["shop"], "queues": {}}}
+    (obstacle,) = rules.plan(wanted(vhosts), passwords(), settled()).obstacles
+    assert obstacle.startswith("binding shop: events -> orders (order.#) needs queue shop/orders")
+
+
+def test_only_the_degraded_queues_are_removed_before_a_restart() -> None:
+    before = settled({"shop": {"queues": {"stuck": {}, "renamed": {}}}})
+    plan = rules.plan(wanted({"shop": {"queues": {"new": {}}}}), passwords(), before)
+    early = rules.removals_of(plan, [("shop", "stuck"), ("shop", "foreign")])
+    assert (early.goes, early.writes, early.ledger) == ([("queues", "shop", "stuck")], {}, plan.former)
+
+
+def test_a_restore_overwrites_nothing_and_revives_nothing_that_was_undeclared() -> None:
+    backup = settled()
+    backup["queues"] += [{"vhost": "shop", "name": name} for name in ("by-hand", "amq.gen-1")]
+    backup["permissions"].append({"vhost": "shop", "user": "manual"})
+    backup["users"].append({"name": "manual", "password_hash": "abcd"})
+    raised = {"short": {"pattern": "^orders$", "definition": {"max-length": 10**6}}}
+    chosen = restore.select(backup, settled({"shop": {**VHOSTS["shop"], "policies": raised}}, []))
+    assert list(map(rules.told, chosen.entries)) == ["user manual", "permission shop/manual", "queue shop/by-hand"]
+    assert chosen.entries["users", "manual"]["password_hash"] == "abcd"
+    assert chosen.entries["queues", "shop", "by-hand"]["arguments"] == {"x-queue-type": "classic"}
+    assert chosen.differs == [("policies", "shop", "short")]
+    assert chosen.skipped == [("permissions", "shop", "shop"), ("users", "shop")]
+
+
+def test_a_restore_recreates_an_undeclared_virtual_host_for_the_queues_of_applications() -> None:
+    backup = settled()
+    assert not restore.select(backup, {}).entries
+    backup["queues"].append({"vhost": "shop", "name": "by-hand"})
+    assert list(restore.select(backup, {}).entries) == [("vhosts", "shop"), ("queues", "shop", "by-hand")]

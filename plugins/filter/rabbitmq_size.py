@@ -1,0 +1,45 @@
+# Copyright: (c) 2026, Holdfast contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Read a size as RabbitMQ does."""
+
+from __future__ import annotations
+
+DOCUMENTATION = r"""
+name: rabbitmq_size
+short_description: The bytes of a size in RabbitMQ's own notation
+version_added: 0.1.0
+author: [Holdfast founders (@holdfast)]
+description:
+  - RabbitMQ reads C(2GB) as decimal and C(2GiB) as binary, and accepts neither fractions nor spaces.
+options:
+  _input:
+    description: The size.
+    type: raw
+    required: true
+"""
+
+EXAMPLES = r"""
+- name: Show 2000000000
+  ansible.builtin.debug:
+    msg: "{{ '2GB' | holdfast.platform.rabbitmq_size }}"
+"""
+
+RETURN = r"""
+_value:
+  description: The bytes, or none if RabbitMQ cannot read the size.
+  type: int
+"""
+
+from collections.abc import Callable
+from typing import Any
+
+from ansible_collections.holdfast.platform.plugins.module_utils._rabbitmq.limits import size
+
+
+class FilterModule:
+    """Ansible's way to find the filter."""
+
+    def filters(self) -> dict[str, Callable[..., Any]]:
+        """Name the filter."""
+        return {"rabbitmq_size": size}

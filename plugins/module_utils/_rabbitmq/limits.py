@@ -1,0 +1,59 @@
+# Copyright: (c) 2026, Holdfast contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The memory and disk limits. An alarm blocks every restart, so a wrong limit must be correctable without one."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Mapping
+from typing import Any
+
+from ansible_collections.holdfast.platform.plugins.module_utils._rabbitmq import erlang
+
+DISK = "disk_free_limit.absolute"
+#: Takes precedence over the relative limit, which the role always sets.
+MEMORY = "vm_memory_high_watermark.absolute"
+MEMORY_SHARE = "vm_memory_high_watermark.relative"
+
+APPLY = """
+    Read = fun() -> {rabbit_disk_monitor:get_disk_free_limit(), vm_memory_monitor:get_memory_limit()} end,
+    Before = Read(),
+    [Disk, Memory] = Input,
+    ok = rabbit_disk_monitor:set_disk_free_limit(Disk),
+    ok = vm_memory_monitor:set_vm_memory_high_watermark(
+        case is_integer(Memory) of true -> {absolute, Memory}; false -> Memory end),
+    Read() =/= Before
+"""
+
+
+def size(text: object) -> int | None:
+    """Return the bytes of a size as RabbitMQ reads it, where GB is decimal and GiB binary; None for other spellings."""
+    found = re.fullmatch(r"([0-9]+)(?:([kKmMgG]|[kKMGT]B|[kmgt]b|[KMGT]b)|([kMGT]iB|[KMGT]i|[kmgt]ib))?", str(text))
+    if not found:
+        return None
+    unit = found[2] or found[3]
+    base: int = 1024 if found[3] else 1000
+    return int(found[1]) * int(base ** ("kmgt".index(unit[0].lower()) + 1) if unit else 1)
+
+
+def disk_refusal(declared: object, configured: str, free: int) -> str:
+    """Return why a new disk limit is refused; empty if it is not.
+
+    configured: today's rabbitmq.conf, empty if there is none. free: bytes. Keeping or lowering a limit is always
+    allowed, so that a full disk does not block a run.
+    """
+    line = re.search(rf"^{re.escape(DISK)} *= *(\S+)", configured, re.MULTILINE)
+    wanted, current = size(declared) or 0, (size(line[1]) if line else 0) or 0
+    if wanted <= current or wanted < free:
+        return ""
+    return (
+        f"rabbitmq_disk_free: {declared} is more than the {free >> 20} MiB that are free for RabbitMQ's data. The disk "
+        "alarm would block all publishers. Lower the limit or add disk space"
+    )
+
+
+def apply(node: str, settings: Mapping[str, Any]) -> bool:
+    """Set the limits of rabbitmq.conf on the running node, and return whether one changed. Raises Failed."""
+    memory = size(settings.get(MEMORY)) or float(settings[MEMORY_SHARE])
+    return bool(erlang.evaluate(node, APPLY, [size(settings[DISK]) or settings[DISK], memory]))
