@@ -16,6 +16,7 @@ description:
   - A secret that alternates stands for two users with the same rights, C(<name>_a) and C(<name>_b). In the middle of a
     rotation both can log in, otherwise the one that clients use; see P(holdfast.platform.credentials#lookup).
   - With the key C(own), for the users that services have among themselves, they are C(<name>) and C(<name>_b).
+  - With the key C(certificate) instead of C(secret), the user has no password and logs in with a client certificate.
 options:
   _terms:
     description: The mapping of users.
@@ -57,7 +58,7 @@ from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.model i
 from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.store import reader
 from ansible_collections.holdfast.platform.plugins.plugin_utils._site.inputs import truth
 
-KEYS = ("secret", "own", "tags", "limits", "permissions", "topic_permissions")
+KEYS = ("secret", "certificate", "own", "tags", "limits", "permissions", "topic_permissions")
 
 
 class LookupModule(LookupBase):
@@ -72,15 +73,21 @@ class LookupModule(LookupBase):
         found: list[Any] = []
         with reader(variables or {}, self._templar, self._loader) as read:
             for name, given in terms[0].items():
+                if isinstance(given, Mapping) and truth(given.get("certificate", False)) and not given.get("secret"):
+                    found += [] if self.get_option("drained") else [{**_rights(given), "name": str(name)}]
+                    continue
                 entry = users.judged(f"rabbitmq_users.{name}", given, KEYS)
                 found += make(str(name), entry, read(str(entry["secret"])))
         return [found]
 
 
+def _rights(given: Mapping[str, Any]) -> dict[str, Any]:
+    return {key: value for key, value in given.items() if key not in ("secret", "certificate", "own")}
+
+
 def _accounts(name: str, given: Mapping[str, Any], secret: Secret) -> list[dict[str, Any]]:
-    rights = {key: value for key, value in given.items() if key not in ("secret", "own")}
     own = truth(given.get("own", False))
-    return users.accounts(f"rabbitmq_users.{name}", "RabbitMQ", rights, given["secret"], secret, own=own)
+    return users.accounts(f"rabbitmq_users.{name}", "RabbitMQ", _rights(given), given["secret"], secret, own=own)
 
 
 def _leaving(name: str, given: Mapping[str, Any], secret: Secret) -> list[str]:

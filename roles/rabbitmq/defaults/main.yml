@@ -29,12 +29,23 @@ rabbitmq_vhosts: {}
 # What applications log in with, by name, as P(holdfast.platform.rabbitmq_users#lookup) takes them.
 rabbitmq_users: {}
 
+# Definitions exports (paths or patterns, relative to the inventory) whose objects are declared too. rabbitmq_vhosts and rabbitmq_users take precedence.
+rabbitmq_definitions_files: []
+
+# Client certificates
+# -------------------
+# Whether the server verifies client certificates, and lets a client log in as the user that its certificate's common name names.
+rabbitmq_client_certificates: false
+
+# PEM files (relative to the inventory) of the CAs that sign client certificates. Empty trusts the site's CA.
+rabbitmq_client_ca_files: []
+
 # Memory and disk
 # ---------------
 # Part of the host's memory at which publishers have to wait until consumers have caught up.
 rabbitmq_memory: 0.4
 
-# Free space of the data's disk below which publishers have to wait.
+# Free space of the data's disk below which publishers have to wait: a size such as 2GB.
 rabbitmq_disk_free: 2GB
 
 # Further settings
@@ -44,6 +55,17 @@ rabbitmq_settings: {}
 
 # Plugins besides those for management and metrics.
 rabbitmq_plugins: []
+
+# Whether queue leaders are spread over the members again after a rolling restart, an upgrade or a join.
+rabbitmq_rebalance: true
+
+# Versions
+# --------
+# Version for a host that has no RabbitMQ yet, such as 4.1.8. Empty is the version of the other members, or the newest for a new cluster.
+rabbitmq_install_version: ""
+
+# Whether an upgrade migrates the metadata store from Mnesia to Khepri, on 4.2 or later. This cannot be undone; 4.3 requires it.
+rabbitmq_khepri: false
 
 # Secrets
 # -------
@@ -105,5 +127,5 @@ rabbitmq_rotation_take_over: "{{ rotate_take_over | default(false) }}"
 # Whether certificates that are old get their successors; `make rotate DUE=1` sets it.
 rabbitmq_rotation_due: "{{ rotate_due | default(false) }}"
 
-# Seconds within which programs have to go over to the new user; then the rotation stops, and goes on when it is run again.
+# Time (seconds, or a duration such as 10m) within which programs have to go over to the new user; then the rotation stops, and goes on when it is run again.
 rabbitmq_rotation_drain: 600

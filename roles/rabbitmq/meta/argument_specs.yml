@@ -38,13 +38,30 @@ argument_specs:
         type: dict
         no_log: false
         default: {}
+      rabbitmq_definitions_files:
+        description: Definitions exports (paths or patterns, relative to the inventory) whose objects are declared too. rabbitmq_vhosts
+          and rabbitmq_users take precedence.
+        type: list
+        elements: str
+        default: []
+      rabbitmq_client_certificates:
+        description: Whether the server verifies client certificates, and lets a client log in as the user that its certificate's
+          common name names.
+        type: bool
+        default: false
+      rabbitmq_client_ca_files:
+        description: PEM files (relative to the inventory) of the CAs that sign client certificates. Empty trusts the site's
+          CA.
+        type: list
+        elements: str
+        default: []
       rabbitmq_memory:
         description: Part of the host's memory at which publishers have to wait until consumers have caught up.
         type: float
         default: 0.4
       rabbitmq_disk_free:
-        description: Free space of the data's disk below which publishers have to wait.
-        type: str
+        description: Free space of the data's disk below which publishers have to wait, as a size such as 2GB.
+        type: raw
         default: 2GB
       rabbitmq_settings:
         description: Other settings of rabbitmq.conf, by name; a change restarts the members one at a time. What the cluster
@@ -56,6 +73,20 @@ argument_specs:
         type: list
         elements: str
         default: []
+      rabbitmq_rebalance:
+        description: Whether queue leaders are spread over the members again after a rolling restart, an upgrade or a join.
+        type: bool
+        default: true
+      rabbitmq_install_version:
+        description: Version for a host that has no RabbitMQ yet, such as 4.1.8. Empty is the version of the other members,
+          or the newest for a new cluster.
+        type: str
+        default: ''
+      rabbitmq_khepri:
+        description: Whether an upgrade migrates the metadata store from Mnesia to Khepri, on 4.2 or later. This cannot be
+          undone; 4.3 requires it.
+        type: bool
+        default: false
       rabbitmq_admin_user:
         description: The administrator, of whom there are two in turn.
         type: str
@@ -146,8 +177,8 @@ argument_specs:
         type: bool
         default: false
       rabbitmq_rotation_drain:
-        description: Seconds within which programs have to go over to the new user.
-        type: int
+        description: Time within which applications have to switch to the new user, in seconds or as a duration such as 10m.
+        type: raw
         default: 600
   verify:
     short_description: Check a RabbitMQ cluster

@@ -10,11 +10,13 @@ ports:
   names: {number: 4369, fixed: true, closed: true}
   cluster: {number: 25672, closed: true}
   tools: {number: 35672, fixed: true, closed: true}     # where rabbitmqctl waits for what other members tell it
+  streams: {number: 6000, last: 6500, fixed: true, closed: true}     # each replica of a stream listens on a free one until its leader connects
 flows:
   - {from: rabbitmq, to: management}
   - {from: rabbitmq, to: names}
   - {from: rabbitmq, to: cluster}
   - {from: rabbitmq, to: tools}
+  - {from: rabbitmq, to: streams}
   - {from: rabbitmq, to: client}
   - {from: tier/app, to: client}
   - {from: admin, to: management}
@@ -30,15 +32,17 @@ metrics:
   queues: {port: metrics, path: "/metrics/detailed?family=queue_coarse_metrics"}      # each by its name
 probe: {port: management, path: /}
 inputs:
-  rabbitmq_users: {secret: str, own: bool, tags: words, limits: dict, permissions: dict, topic_permissions: dict}
+  rabbitmq_users: {secret: str, certificate: bool, own: bool, tags: words, limits: dict, permissions: dict, topic_permissions: dict}
 uses:
   etcd: {secret: etcd, prefixes: [/holdfast/rabbitmq/]}
 connects: {etcd: client}
-packages: [rabbitmq-server]
+packages: [rabbitmq-server, erlang-.*]
 backup: {method: restic, every: 1h}
 data: [/var/lib/rabbitmq/mnesia/rabbit@*/*]
 logs: {units: [rabbitmq-server.service]}
 types:
   rabbitmq_backup_keep: {type: map, keys: [last, yearly], values: {type: count, allow: [unlimited, -1]}}
+  rabbitmq_disk_free: {type: size, unit: B, min: 1MB}
+  rabbitmq_rotation_drain: {type: duration, unit: s}
 verbs: [main, verify, backup, restore, rotate, upgrade, remove]
 title: RabbitMQ

@@ -1,7 +1,23 @@
 ---
+- name: Validate the declared objects and plugins
+  ansible.builtin.assert:
+    that: __rabbitmq_problem | length == 0
+    fail_msg: "{{ __rabbitmq_problem }}"
+    quiet: true
+  run_once: true
+  vars:
+    __rabbitmq_problem: >-
+      {{ rabbitmq_vhosts | holdfast.platform.rabbitmq_problem(users=rabbitmq_users, definitions=__rabbitmq_definitions, plugins=__rabbitmq_plugins) }}
+
+- name: Check the disk limit and the installed packages
+  holdfast.platform.rabbitmq_preflight:
+    packages: "{{ __rabbitmq_packages }}"
+    disk_free: "{{ __rabbitmq_limits['disk_free_limit.absolute'] | string }}"
+  register: __rabbitmq_host
+
 - name: Install the packages
-  holdfast.platform.packages:
-    names: "{{ __rabbitmq_packages }}"
+  ansible.builtin.include_tasks: main/install.yml
+  when: __rabbitmq_host.missing | length > 0
 
 # The server reads its files anew when it is told to forget what it has read.
 - name: Issue the certificates
@@ -15,21 +31,36 @@
 - name: Run the cluster
   module_defaults:
     holdfast.platform.rabbitmq_member: "{{ __rabbitmq_access }}"
-    holdfast.platform.rabbitmq_state: "{{ __rabbitmq_access }}"
+    holdfast.platform.rabbitmq_state: "{{ __rabbitmq_declared }}"
   block:
     - name: Ask the live cluster about this member
       holdfast.platform.rabbitmq_member:
+        limits: "{{ __rabbitmq_limits }}"
+        version: "{{ '' if rabbitmq_install_version else __rabbitmq_host.version }}"
       register: __rabbitmq_member
 
     - name: Form the cluster
       ansible.builtin.include_tasks: main/form.yml
       when: __rabbitmq_member.standing in ['unformed', 'founding'] and (__rabbitmq_member.asked or __rabbitmq_elsewhere | length == 0)
 
+    # Before any restart: the guard refuses while a member is missing.
+    - name: Add the new members
+      ansible.builtin.include_tasks: main/join.yml
+      when: __rabbitmq_joining | length > 0
+
+    - name: Delete undeclared queues that would block the restart
+      holdfast.platform.rabbitmq_state:
+        only_degraded: true
+        give_up: "{{ site_give_up | default([]) }}"
+      when: __rabbitmq_restarting
+      run_once: true
+
     - name: Run the member
       holdfast.platform.member:
         service: rabbitmq
-        units: "{{ __rabbitmq_units }}"
-        # A member that begins has started with the files as they are, or starts now.
+        # A backup of a cluster that is not restored yet would become the latest one.
+        units: "{{ [__rabbitmq_unit] if __rabbitmq_restoring | default(false) else __rabbitmq_units }}"
+        # A member that begins has started with the files as they are.
         effects: "{{ __rabbitmq_bundle.effects | combine({__rabbitmq_unit: 'none'} if __rabbitmq_member.begins else {}) }}"
         bundles: [rabbitmq]
         ready: "{{ __rabbitmq_ready }}"
@@ -37,23 +68,18 @@
         timeout: 300
       register: __rabbitmq_run
 
-    # Other new members are no cluster to join: each has one of its own until its turn comes.
-    - name: Let a new member join the others
-      holdfast.platform.rabbitmq_member:
-        state: joined
-        members: "{{ __rabbitmq_urls | dict2items | rejectattr('key', 'in', __rabbitmq_new) | items2dict }}"
-      when: __rabbitmq_member.begins
-      throttle: 1
-      vars:
-        __rabbitmq_new: >-
-          {{ ansible_play_hosts | difference([inventory_hostname]) | map('extract', hostvars) | selectattr('__rabbitmq_member.standing', 'defined')
-          | selectattr('__rabbitmq_member.standing', 'equalto', 'joinable') | map(attribute='inventory_hostname') }}
-
     - name: Reconcile queues, policies and users
       holdfast.platform.rabbitmq_state:
-        vhosts: "{{ rabbitmq_vhosts | combine(__rabbitmq_own_vhosts) | to_json }}"
-        users: "{{ __rabbitmq_accounts }}"
         give_up: "{{ site_give_up | default([]) }}"
+      run_once: true
+
+    # A member hands over its leaders when it stops, and does not get them back.
+    - name: Rebalance the queue leaders
+      holdfast.platform.rabbitmq_member:
+        state: rebalanced
+      when:
+        - rabbitmq_rebalance | bool
+        - __rabbitmq_restarting or 0 < __rabbitmq_joining | length < __rabbitmq_names | length
       run_once: true
 
     # The timer waits for the next full hour.

@@ -5,6 +5,17 @@
     tasks_from: leaving.yml
   vars: {leaving_key: rabbitmq_remove_member}
 
+# RabbitMQ deletes the classic queues of a node that it forgets.
+- name: Refuse to lose queues that exist only on this member
+  holdfast.platform.rabbitmq_member:
+    state: removable
+    name: "{{ rabbitmq_remove_member }}"
+    give_up: "{{ site_give_up | default([]) }}"
+  module_defaults:
+    holdfast.platform.rabbitmq_member: "{{ __rabbitmq_access }}"
+  run_once: true
+  any_errors_fatal: true
+
 # The guard asks whether queues keep their majority without it.
 - name: Stop it on its host
   holdfast.platform.member:

@@ -29,13 +29,17 @@
   any_errors_fatal: true
   register: __rabbitmq_restored
 
-# Users had the passwords of the copy's time.
-- name: Reconcile queues, policies and users
-  holdfast.platform.rabbitmq_state:
-    vhosts: "{{ rabbitmq_vhosts | combine(__rabbitmq_own_vhosts) | to_json }}"
-    users: "{{ __rabbitmq_accounts }}"
-  module_defaults:
-    holdfast.platform.rabbitmq_state: "{{ __rabbitmq_access }}"
+- name: Start the backup timer
+  holdfast.platform.member:
+    service: rabbitmq
+    units: "{{ __rabbitmq_units }}"
+
+- name: List the objects that were not restored
+  ansible.builtin.debug:
+    msg:
+      exist in another form, left unchanged: "{{ __rabbitmq_restored.differs }}"
+      removed from the inventory since the backup: "{{ __rabbitmq_restored.skipped }}"
+  when: (__rabbitmq_restored.differs + __rabbitmq_restored.skipped) | length > 0
   run_once: true
 
 - name: Record what was done
@@ -46,6 +50,8 @@
       rpo_seconds: "{{ (__rabbitmq_begin | float - __rabbitmq_chosen.chosen.time) | round(1) }}"
       seconds: "{{ (now(utc=true).timestamp() - __rabbitmq_begin | float) | round(1) }}"
       came_back: "{{ __rabbitmq_restored.steps | length }}"
+      differs: "{{ __rabbitmq_restored.differs | length }}"
+      skipped: "{{ __rabbitmq_restored.skipped | length }}"
       queues: "{{ __rabbitmq_restored.figures.queues }}"
   run_once: true
 

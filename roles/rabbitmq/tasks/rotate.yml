@@ -20,10 +20,8 @@
 
 - name: Accept what is used now and next
   holdfast.platform.rabbitmq_state:
-    vhosts: "{{ rabbitmq_vhosts | combine(__rabbitmq_own_vhosts) | to_json }}"
-    users: "{{ __rabbitmq_accounts }}"
   module_defaults:
-    holdfast.platform.rabbitmq_state: "{{ __rabbitmq_access }}"
+    holdfast.platform.rabbitmq_state: "{{ __rabbitmq_declared }}"
   when: __rabbitmq_rotating | length > 0 and rabbitmq_rotation_phase in ['added', 'retired']
   run_once: true
 
@@ -59,7 +57,7 @@
 - name: Wait until nobody uses the old users
   holdfast.platform.rabbitmq_clients:
     users: "{{ __rabbitmq_leaving }}"
-    timeout: "{{ rabbitmq_rotation_drain }}"
+    timeout: "{{ rabbitmq_rotation_drain | holdfast.platform.typed('rabbitmq_rotation_drain') }}"
   module_defaults:
     holdfast.platform.rabbitmq_clients: "{{ __rabbitmq_access }}"
   when: __rabbitmq_leaving | length > 0

@@ -1,0 +1,22 @@
+---
+# Stopped members start too: a join needs all of them.
+- name: Start the new and the stopped members
+  holdfast.platform.member:
+    service: rabbitmq
+    units: ["{{ __rabbitmq_unit }}"]
+    ready: "{{ __rabbitmq_ready }}"
+    guard: "{{ __rabbitmq_guard }}"
+    timeout: 300
+  when: __rabbitmq_member.begins or not __rabbitmq_member.runs
+
+# Other new members are no cluster to join: each has one of its own until its turn comes.
+- name: Let a new member join the others
+  holdfast.platform.rabbitmq_member:
+    state: joined
+    members: "{{ __rabbitmq_urls | dict2items | rejectattr('key', 'in', __rabbitmq_new) | items2dict }}"
+  when: __rabbitmq_member.begins
+  throttle: 1
+  vars:
+    __rabbitmq_new: >-
+      {{ ansible_play_hosts | difference([inventory_hostname]) | map('extract', hostvars) | selectattr('__rabbitmq_member.standing', 'defined')
+      | selectattr('__rabbitmq_member.standing', 'equalto', 'joinable') | map(attribute='inventory_hostname') }}
