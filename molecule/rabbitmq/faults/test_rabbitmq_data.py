@@ -1,0 +1,283 @@
+# Copyright: (c) 2026, Holdfast contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""No run loses messages unconfirmed or blocks its own repair, and every type of object converges."""
+
+from __future__ import annotations
+
+import json
+import shlex
+import subprocess
+from collections import Counter
+from collections.abc import Iterator
+from dataclasses import dataclass
+from pathlib import Path
+from typing import Any
+
+import pytest
+import yaml
+
+from molecule.rabbitmq import lifecycle
+from molecule.rabbitmq.conftest import EMPTY, MEMBERS, Cluster
+from tests.integration import newer_packages
+from tests.runs import good
+from tests.waiting import eventually
+
+FIRST, SECOND, THIRD = MEMBERS
+CLIENT = "app-c1"
+#: Drops new connections to the replication ports, as a firewall without them does.
+BLOCK = """
+nft add table inet blocked; nft add chain inet blocked input '{ type filter hook input priority -1; }'
+nft add rule inet blocked input iifname != lo tcp dport 6000-6500 ct state new drop
+"""
+#: Makes a CA with a certificate for `till`, and a self-signed one of the same name. Prints the CA.
+CERTIFICATES = """
+set -e; mkdir -p /tmp/clients; cd /tmp/clients
+make() { openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -keyout $1.key -out $1.crt "${@:2}"; }
+make ca -subj /CN=clients -addext keyUsage=keyCertSign
+make good -subj /CN=till -CA ca.crt -CAkey ca.key -addext basicConstraints=CA:FALSE
+make forged -subj /CN=till
+cat ca.crt
+"""
+#: Arguments: address, certificate. Logs in without a password; with a third, holds one message of that queue.
+CONNECT = """
+import ssl, sys, time, pika
+tls = ssl.create_default_context(cafile="/etc/holdfast/ca.crt")
+if sys.argv[2] != "none":
+    tls.load_cert_chain(f"/tmp/clients/{sys.argv[2]}.crt", f"/tmp/clients/{sys.argv[2]}.key")
+options = {"ssl_options": pika.SSLOptions(tls, "rabbitmq.lab.internal"), "heartbeat": 0}
+who = pika.credentials.ExternalCredentials()
+try:
+    channel = pika.BlockingConnection(pika.ConnectionParameters(sys.argv[1], 5671, "app", who, **options)).channel()
+except (pika.exceptions.AMQPError, OSError):
+    sys.exit(print("refused"))
+print(channel.basic_get(sys.argv[3])[2].decode() if sys.argv[3:] else "accepted", flush=True)
+sys.stdin.read()
+"""
+#: A package source that offers only RabbitMQ 4.3, as an empty package.
+NEXT_SERIES = f"""
+set -e; rm -rf /srv/newer; mkdir -p /srv/newer/tree/DEBIAN; cd /srv/newer
+printf 'Package: rabbitmq-server\\nVersion: 4.3.0-1\\nArchitecture: all\\nMaintainer: lab\\nDescription: empty\\n' \
+  > tree/DEBIAN/control
+dpkg-deb -b tree next.deb
+{{ cat tree/DEBIAN/control; echo "Filename: ./next.deb"; echo "Size: $(stat -c %s next.deb)"
+  echo "SHA256: $(sha256sum next.deb | cut -d' ' -f1)"; }} > Packages
+echo 'deb [trusted=yes] file:/srv/newer ./' > {newer_packages.LIST}
+apt-get -q update
+"""
+
+
+@dataclass
+class Site:
+    """Variables that last from test to test, so that no test pays for a rolling restart that it does not need."""
+
+    cluster: Cluster
+    variables: dict[str, Any]
+
+    @property
+    def queues(self) -> dict[str, Any]:
+        found: dict[str, Any] = self.variables["rabbitmq_vhosts"]["app"]["queues"]
+        return found
+
+    def play(self, name: str, *options: str, **more: Any) -> subprocess.CompletedProcess[str]:
+        """Run a playbook. A mapping in `more` is merged with the variable."""
+        merged = {key: self.variables.get(key, {}) | one if isinstance(one, dict) else one for key, one in more.items()}
+        return self.cluster.play(name, "-e", json.dumps(self.variables | merged), *options)
+
+    def require_restart(self) -> None:
+        self.variables["rabbitmq_settings"]["channel_max"] += 1
+
+    def get(self, path: str) -> Any:
+        return self.cluster.api(FIRST, path)
+
+    def online(self, host: str, stream: str) -> int:
+        """Count the running replicas of a stream."""
+        rows = json.loads(self.cluster.lab.run(host, "rabbitmqctl -q list_queues -p app name online --formatter json"))
+        return len(next(row["online"] for row in rows if row["name"] == stream))
+
+
+def output(done: subprocess.CompletedProcess[str], status: int = 0) -> str:
+    assert done.returncode == status, done.stdout[-5000:] + done.stderr[-2000:]
+    return " ".join((done.stdout + done.stderr).split())
+
+
+@pytest.fixture(scope="module")
+def site(rabbitmq: Cluster, tmp_path_factory: pytest.TempPathFactory) -> Iterator[Site]:
+    """The site with a stream, client certificates and more plugins, just after a rolling restart."""
+    rabbitmq.prepare(CLIENT, "data")
+    ca = tmp_path_factory.mktemp("clients") / "ca.crt"
+    ca.write_text(rabbitmq.lab.run(CLIENT, CERTIFICATES), encoding="ascii")
+    variables = yaml.safe_load((rabbitmq.lab.inventory / "group_vars/rabbitmq.yml").read_text(encoding="utf-8"))
+    variables["rabbitmq_users"]["till"] = {"certificate": True, "permissions": {"app": {"read": ".*"}}}
+    variables |= {
+        "rabbitmq_plugins": "rabbitmq_shovel rabbitmq_federation rabbitmq_mqtt",
+        "rabbitmq_settings": {"channel_max": 500, "mqtt.listeners.tcp": "none", "mqtt.listeners.ssl.default": 8883},
+        "rabbitmq_client_certificates": True,
+        "rabbitmq_client_ca_files": [str(ca)],
+    }
+    made = Site(rabbitmq, variables)
+    made.queues["events"] = {"type": "stream"}
+    for number in range(6):
+        rabbitmq.api(FIRST, f"/queues/app/spread-{number}", "PUT", {"durable": True})
+    good(made.play("site"))
+    yield made
+    for name in ("events", *(f"spread-{number}" for number in range(6))):
+        rabbitmq.api(FIRST, f"/queues/app/{name}", "DELETE")
+    good(rabbitmq.play("site"))
+
+
+def test_leaders_are_spread_after_a_rolling_restart(site: Site) -> None:
+    def spread() -> bool:
+        leaders = Counter(queue.get("leader") for queue in site.get("/queues?disable_stats=true&columns=leader"))
+        return len(leaders) == len(MEMBERS) and max(leaders.values()) - min(leaders.values()) <= 2
+
+    eventually(spread, 30, "every member leads its share of the queues", pause=2)
+
+
+def test_a_client_logs_in_with_a_certificate_of_the_named_ca_only(site: Site) -> None:
+    lab = site.cluster.lab
+    command = f"python3 -c {shlex.quote(CONNECT)} {lab.address(SECOND)}"
+    results = [lab.run(CLIENT, f"{command} {name}").strip() for name in ("good", "forged", "none")]
+    assert results == ["accepted", "refused", "refused"]
+
+
+def test_mqtt_is_served_with_the_certificate_of_the_site(site: Site) -> None:
+    check = "openssl s_client -connect localhost:8883 -CAfile /etc/holdfast/ca.crt </dev/null 2>&1 || true"
+    shown = site.cluster.lab.run(FIRST, check)
+    assert "BEGIN CERTIFICATE" in shown
+    assert "Verify return code: 0 (ok)" in shown
+
+
+def test_a_stream_replicates_and_confirms(site: Site) -> None:
+    eventually(lambda: site.online(FIRST, "events") == 3, 60, "the stream has three replicas", pause=2)
+    site.cluster.send("events", "confirmed")
+
+
+def test_a_disk_limit_that_would_block_publishers_is_refused(site: Site) -> None:
+    refused = output(site.play("site", rabbitmq_disk_free="500TB"), 2)
+    assert "rabbitmq_disk_free: 500TB is more than" in refused
+    assert "500TB" not in site.cluster.lab.run(FIRST, "cat /etc/rabbitmq/rabbitmq.conf")
+
+
+def test_a_stuck_stream_and_wrong_limits_do_not_block_their_repair(site: Site) -> None:
+    lab = site.cluster.lab
+    began = {host: site.cluster.started(host) for host in MEMBERS}
+    # This stream's replicas could not reconnect after a restart either.
+    site.cluster.api(FIRST, "/queues/app/events", "DELETE")
+    events = site.queues.pop("events")
+    try:
+        for host in MEMBERS:
+            lab.run(host, BLOCK)
+        stuck = {**site.variables["rabbitmq_vhosts"]["app"], "queues": site.queues | {"stuck": {"type": "stream"}}}
+        good(site.play("site", rabbitmq_vhosts={"app": stuck}))
+        assert "stream queue app/stuck is not replicated to rabbit@" in output(site.play("verify"), 2)
+        lab.run(SECOND, "rabbitmqctl -q set_disk_free_limit 500000GB")
+        lab.run(THIRD, "rabbitmqctl -q set_vm_memory_high_watermark 0.0001")
+        site.require_restart()
+        good(site.play("site"))
+    finally:
+        for host in MEMBERS:
+            lab.run(host, "nft delete table inet blocked", check=False)
+        site.queues["events"] = events
+    assert site.get("/queues/app/stuck") is None
+    assert site.get("/health/checks/alarms") == {"status": "ok"}
+    assert not {site.cluster.started(host) for host in MEMBERS} & set(began.values())
+
+
+@pytest.mark.full
+def test_a_replaced_member_gets_the_version_and_the_replicas_of_the_cluster(site: Site) -> None:
+    """Its classic queue needs confirmation, a newer version is on offer, and the others have a restart pending."""
+    lab = site.cluster.lab
+    site.cluster.api(FIRST, "/queues/app/events", "PUT", {"durable": True, "arguments": {"x-queue-type": "stream"}})
+    classic = {"durable": True, "arguments": {"x-queue-type": "classic"}}
+    site.cluster.api(SECOND, "/queues/app/only-here", "PUT", classic)
+    site.cluster.send("only-here", "lost", host=SECOND)
+    began = site.cluster.started(SECOND)
+    loss = f"rabbitmq/rabbit@{SECOND}.lab.internal"
+    refused = output(site.play("remove", remove_host=SECOND), 2)
+    assert "app/only-here holds 1 messages" in refused
+    assert f"site_give_up={loss}" in refused
+    assert site.cluster.started(SECOND) == began
+    good(site.play("remove", remove_host=SECOND, site_give_up=loss))
+    lab.run(SECOND, f"dpkg -r rabbitmq-server; {EMPTY}", timeout=120)
+    try:
+        lab.run(SECOND, NEXT_SERIES, timeout=180)
+        # With --limit, the version comes from hosts outside the run. The misspelled plugin ends it before the join.
+        stopped = site.play("site", "--limit", SECOND, rabbitmq_plugins=["rabbitmq_shoval"])
+        assert "rabbitmq_plugins: rabbitmq_shoval is not installed" in output(stopped, 2)
+        installed = newer_packages.versions(lab, (FIRST, SECOND), ["rabbitmq-server"])
+        assert installed[SECOND] == installed[FIRST]
+        site.require_restart()
+        good(site.play("site"))
+        eventually(lambda: site.online(SECOND, "events") == 3, 60, "the stream has three replicas again", pause=2)
+        assert "upgrade to the latest 4.2.x first" in output(site.play("upgrade"), 2)
+    finally:
+        newer_packages.withdraw(lab, [SECOND])
+
+
+@pytest.mark.full
+def test_erlang_changes_only_in_an_upgrade(site: Site) -> None:
+    lab = site.cluster.lab
+    assert '"erlang-.*"' in lab.run(THIRD, "apt-config dump Unattended-Upgrade::Package-Blacklist")
+    began = {host: site.cluster.started(host) for host in MEMBERS}
+    newer_packages.offer(lab, [THIRD], ["erlang-xmerl"], "1")
+    try:
+        good(site.play("upgrade"))
+    finally:
+        newer_packages.withdraw(lab, [THIRD])
+    assert newer_packages.versions(lab, [THIRD], ["erlang-xmerl"])[THIRD]["erlang-xmerl"].endswith("+lab1")
+    assert [host for host in MEMBERS if site.cluster.started(host) != began[host]] == [THIRD]
+
+
+def test_an_export_is_declared_by_naming_its_file(site: Site, tmp_path: Path) -> None:
+    """When it is no longer named, a queue with an unacknowledged message stays."""
+    lab, template = site.cluster.lab, "{{ not a template }}"
+    export = site.get("/definitions")
+    export["vhosts"].append({"name": "moved", "metadata": {"description": template}})
+    account = next(user for user in export["users"] if user["name"].startswith("app") and user["password_hash"])
+    export["users"] = [*(user for user in export["users"] if user["name"] == "holdfast"), {**account, "name": "moved"}]
+    export["permissions"] = export["topic_permissions"] = export["bindings"] = []
+    export["vhosts"] = [vhost for vhost in export["vhosts"] if vhost["name"] != "/"]
+    export["queues"] = [{"vhost": "app", "name": "moved", "durable": True, "auto_delete": False, "arguments": {}}]
+    (tmp_path / "export.json").write_text(json.dumps(export), encoding="utf-8")
+    good(site.play("site", rabbitmq_definitions_files=str(tmp_path / "export.json")))
+    assert site.get("/vhosts/moved")["description"] == template
+    assert site.get("/users/moved")["password_hash"] == account["password_hash"]
+    assert site.get("/queues/app/moved?columns=type") == {"type": "classic"}
+    site.cluster.send("moved", "unacknowledged")
+    argv = ["docker", "exec", "-i", str(lab.containers[CLIENT].name), "python3", "-c", CONNECT]
+    with subprocess.Popen(
+        [*argv, lab.address(FIRST), "good", "moved"], stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True
+    ) as consumer:
+        assert consumer.stdout
+        assert consumer.stdout.readline() == "unacknowledged\n"
+        assert "queue app/moved is declared no more, and holds 1 messages" in output(site.play("site"))
+    assert (site.get("/vhosts/moved"), site.get("/users/moved")) == (None, None)
+    assert eventually(lambda: site.cluster.take("moved"), 30, "the message is requeued") == ["unacknowledged"]
+
+
+def test_every_type_of_object_converges_through_its_life(site: Site) -> None:
+    for stage in lifecycle.STAGES:
+        assert "declared no more" not in output(site.play("site", **lifecycle.declared(stage))), stage
+        assert list(lifecycle.mismatches(stage, site.get)) == [], stage
+
+
+@pytest.mark.full
+def test_a_restore_keeps_current_passwords_policies_and_messages(site: Site) -> None:
+    cluster = site.cluster
+
+    def cap(length: int) -> None:
+        cluster.api(FIRST, "/policies/app/cap", "PUT", {"pattern": "^capped$", "definition": {"max-length": length}})
+
+    for name in ("capped", "deleted"):
+        cluster.api(FIRST, f"/queues/app/{name}", "PUT", {"durable": True})
+    cap(1)
+    good(site.play("backup"))
+    cap(100)
+    cluster.api(FIRST, "/queues/app/deleted", "DELETE")
+    good(cluster.lab.make("rotate", "SECRET=rabbitmq/admin", f"ARGS=-e {shlex.quote(json.dumps(site.variables))}"))
+    cluster.send("capped", "a", "b", "c")
+    assert "policy app/cap" in output(site.play("restore"))
+    assert site.get("/queues/app/deleted?columns=name") == {"name": "deleted"}
+    assert site.get("/policies/app/cap")["definition"] == {"max-length": 100}
+    assert cluster.take("capped") == ["a", "b", "c"]
