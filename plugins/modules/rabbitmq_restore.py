@@ -83,7 +83,7 @@ from ansible_collections.holdfast.platform.plugins.module_utils._copies import r
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
 from ansible_collections.holdfast.platform.plugins.module_utils._rabbitmq import client as rabbitmq
 from ansible_collections.holdfast.platform.plugins.module_utils._rabbitmq import plan as rules
-from ansible_collections.holdfast.platform.plugins.module_utils._rabbitmq.model import live, told
+from ansible_collections.holdfast.platform.plugins.module_utils._rabbitmq.model import describe, live
 from ansible_collections.holdfast.platform.plugins.module_utils._rabbitmq.restore import select
 from ansible_collections.holdfast.platform.plugins.module_utils._rabbitmq.snapshot import DEFINITIONS
 
@@ -104,10 +104,10 @@ def recreate(client: rabbitmq.Client, member: str, backup: dict[str, Any], *, ch
         with contextlib.suppress(Unsure):  # the count below shows what was done
             rules.write(client, member, sections)
         has = live(rules.look(client, member))
-        if left := [told(key) for key in chosen.entries if key not in has]:
+        if left := [describe(key) for key in chosen.entries if key not in has]:
             raise Failed(f"{len(left)} of {len(chosen.entries)} objects were not restored: {', '.join(left[:10])}")
     lists = {"steps": chosen.entries, "differs": chosen.differs, "skipped": chosen.skipped}
-    return {"changed": bool(chosen.entries), **{name: list(map(told, keys)) for name, keys in lists.items()}}
+    return {"changed": bool(chosen.entries), **{name: list(map(describe, keys)) for name, keys in lists.items()}}
 
 
 def restore(given: dict[str, Any], *, check: bool) -> dict[str, Any]:

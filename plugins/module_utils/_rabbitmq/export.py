@@ -29,7 +29,7 @@ def declared(documents: Iterable[Mapping[str, Any]]) -> tuple[Objects, dict[str,
             if model.vhost_of(key) == model.OWN_VHOST or model.user_of(key) in SKIPPED_USERS:
                 continue
             if objects.setdefault(key, found[key]) != found[key]:
-                raise Failed(f"{file}: {model.told(key)} differs from the one in {files[key]}; remove one of them")
+                raise Failed(f"{file}: {model.describe(key)} differs from the one in {files[key]}; remove one of them")
             files[key] = file
             if key[0] == "users":
                 passwords[key[1]] = _password(entries[key])
@@ -64,7 +64,7 @@ def _check(where: str, section: str, entry: Mapping[str, Any]) -> None:
             raise Failed(f"{where}.{name}: missing, or not a string{advice}")
     for name, default in {"arguments": {}, "metadata": {}, **defaults}.items():
         value = entry.get(name)
-        kinds = {"tags": (list, str), "value": object}.get(name, type(default))
+        kinds: Any = {"tags": (list, str), "value": object}.get(name, type(default))
         if value not in (None, []) and not isinstance(value, kinds):
             raise Failed(f"{where}.{name}: must be a {type(default).__name__}, not a {type(value).__name__}")
 

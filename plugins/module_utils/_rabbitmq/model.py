@@ -93,7 +93,7 @@ def live(definitions: Mapping[str, Any]) -> Objects:
 def entry_of(key: Key, made: Mapping[str, Any]) -> dict[str, Any]:
     """Return an object as the definitions have it."""
     section, *names = key
-    fields = dict(zip(SECTIONS[section][0], names))
+    fields: dict[str, Any] = dict(zip(SECTIONS[section][0], names))
     if section == "bindings":
         fields["arguments"] = json.loads(fields["arguments"])
     if section == "vhosts":
@@ -136,7 +136,7 @@ def transient(objects: Objects) -> set[Key]:
     return queues | {key for key in objects if queues.intersection(needs(key))}
 
 
-def told(key: Key) -> str:
+def describe(key: Key) -> str:
     """Name an object for people."""
     section, *names = key
     if section == "bindings":

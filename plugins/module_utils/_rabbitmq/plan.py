@@ -34,10 +34,10 @@ from ansible_collections.holdfast.platform.plugins.module_utils._rabbitmq.model 
     Key,
     Objects,
     Password,
+    describe,
     entry_of,
     live,
     needs,
-    told,
     vhost_of,
 )
 
@@ -146,29 +146,29 @@ def plan(wanted: Objects, passwords: Mapping[str, Password], definitions: Mappin
             found.cleared += [(key[1], limit) for limit in (now or made)["limits"] if limit not in made["limits"]]
             if now == made and entry["password_hash"] != account["password_hash"]:
                 found.writes.setdefault(key[0], []).append(entry)
-                found.words.append(f"{told(key)}: another password")
+                found.words.append(f"{describe(key)}: another password")
         if now == made:
             continue
         if now is not None and key[0] in FIXED:
             found.obstacles.append(
-                f"{told(key)} is there as {shown(now)}, and can't become {shown(made)}: declare it as it is, or delete "
-                "it when nobody needs what it holds"
+                f"{describe(key)} is there as {shown(now)}, and can't become {shown(made)}: declare it as it is, "
+                "or delete it when nobody needs what it holds"
             )
             continue
         found.writes.setdefault(key[0], []).append(entry)
-        found.words.append(f"{told(key)}: {'made' if now is None else _difference(now, made)}")
-        found.before += [] if now is None else [f"{told(key)} {shown(now)}"]
-        found.after.append(f"{told(key)} {shown(made)}")
+        found.words.append(f"{describe(key)}: {'made' if now is None else _difference(now, made)}")
+        found.before += [] if now is None else [f"{describe(key)} {shown(now)}"]
+        found.after.append(f"{describe(key)} {shown(made)}")
     for key in sorted(set(before) - set(wanted), key=lambda one: (GOING.index(one[0]), one)):
         if key not in has:
             continue
         if fingerprint(has[key]) != before[key]:
-            found.left.append(f"{told(key)} is declared no more, and stays: somebody has changed it since")
+            found.left.append(f"{describe(key)} is declared no more, and stays: somebody has changed it since")
         else:
             found.goes.append(key)
     going = set(found.goes)
     found.obstacles += [
-        f"{told(key)} needs {told(needed)}, which is no longer declared: remove both or neither"
+        f"{describe(key)} needs {describe(needed)}, which is no longer declared: remove both or neither"
         for key in wanted
         for needed in needs(key)
         if needed in going
@@ -189,7 +189,7 @@ def _difference(now: Mapping[str, Any], made: Mapping[str, Any]) -> str:
 
 def removals_of(found: Plan, queues: Iterable[held.Queue]) -> Plan:
     """Reduce a plan to the deletions that remove these queues."""
-    keys = {key for vhost, name in queues for key in (("queues", vhost, name), ("vhosts", vhost))}
+    keys: set[Key] = {key for vhost, name in queues for key in (("queues", vhost, name), ("vhosts", vhost))}
     goes = [key for key in found.goes if key in keys]
     return Plan(goes=goes, former=found.former, ledger=dict(found.former), has=found.has)
 
@@ -215,13 +215,13 @@ def spare(client: Client, member: str, node: str, found: Plan, given_up: Collect
         inside = queues.get(key, [])
         reason = held.at_risk(usage[queue] for queue in inside) or _used_by_others(found, key, inside)
         names = [key[1], "exchange", key[2]] if key[0] == "exchanges" else key[1:]
-        loss = Loss("/".join(["rabbitmq", *names]), f"{told(key)} is declared no more, and {reason}")
+        loss = Loss("/".join(["rabbitmq", *names]), f"{describe(key)} is declared no more, and {reason}")
         if reason and loss.name not in given_up:
             found.goes.remove(key)
             found.spared += withheld([loss], given_up)
             owned = [other for other in found.former if vhost_of(other) == key[1]] if key[0] == "vhosts" else [key]
             found.ledger |= {other: found.former[other] for other in owned}
-    found.words += [f"{told(key)}: removed" for key in found.goes]
+    found.words += [f"{describe(key)}: removed" for key in found.goes]
 
 
 def _used_by_others(found: Plan, key: Key, queues: Iterable[held.Queue]) -> str:
@@ -233,7 +233,7 @@ def _used_by_others(found: Plan, key: Key, queues: Iterable[held.Queue]) -> str:
         lost |= {("queues", *queue) for queue in queues}
     else:
         return ""
-    foreign = [told(other) for other in sorted(lost - set(found.former))]
+    foreign = [describe(other) for other in sorted(lost - set(found.former))]
     return f"has objects that this site did not declare: {', '.join(foreign[:5])}" if foreign else ""
 
 

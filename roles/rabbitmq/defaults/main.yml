@@ -127,5 +127,5 @@ rabbitmq_rotation_take_over: "{{ rotate_take_over | default(false) }}"
 # Whether certificates that are old get their successors; `make rotate DUE=1` sets it.
 rabbitmq_rotation_due: "{{ rotate_due | default(false) }}"
 
-# Time (seconds, or a duration such as 10m) within which programs have to go over to the new user; then the rotation stops, and goes on when it is run again.
+# Time (seconds, or a duration such as 10m) within which applications have to switch to the new user; then the rotation stops, and goes on when it is run again.
 rabbitmq_rotation_drain: 600

@@ -61,7 +61,9 @@
         # A backup of a cluster that is not restored yet would become the latest one.
         units: "{{ [__rabbitmq_unit] if __rabbitmq_restoring | default(false) else __rabbitmq_units }}"
         # A member that begins has started with the files as they are.
-        effects: "{{ __rabbitmq_bundle.effects | combine({__rabbitmq_unit: 'none'} if __rabbitmq_member.begins else {}) }}"
+        effects: >-
+          {{ __rabbitmq_bundle.effects | combine({__rabbitmq_unit: 'none'} if __rabbitmq_member.begins else {},
+          {__rabbitmq_backup_timer: 'none'} if __rabbitmq_restoring | default(false) else {}) }}
         bundles: [rabbitmq]
         ready: "{{ __rabbitmq_ready }}"
         guard: "{{ __rabbitmq_guard }}"

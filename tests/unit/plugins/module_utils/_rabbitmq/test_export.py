@@ -32,7 +32,7 @@ def test_an_export_is_read_without_reserved_and_transient_objects() -> None:
         "bindings": [{"vhost": "/", "source": "amq.topic", "destination_type": "queue", "destination": "t"}],
     }
     objects, passwords = export.declared(files(content, content))
-    assert list(map(model.told, objects)) == ["queue //q", "user plain", "user shop", "vhost /"]
+    assert list(map(model.describe, objects)) == ["queue //q", "user plain", "user shop", "vhost /"]
     assert objects["users", "shop"] == {"tags": ["a", "b"], "limits": {}}
     assert objects["queues", "/", "q"]["arguments"] == {"x-queue-type": "stream"}
     assert passwords == {"shop": model.Hash("abcd", "sha512"), "plain": "secret"}

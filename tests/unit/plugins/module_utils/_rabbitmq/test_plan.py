@@ -98,7 +98,7 @@ def test_only_what_was_declared_and_nobody_has_changed_goes() -> None:
     live["policies"].append({"vhost": "shop", "name": "by-hand", "pattern": ".*", "definition": {"max-length": 1}})
     live["exchanges"][0]["type"] = "fanout"  # deleted by hand, and made anew
     plan = rules.plan(wanted({"shop": {}}, []), {}, live)
-    assert [rules.told(key) for key in plan.goes] == [
+    assert [model.describe(key) for key in plan.goes] == [
         "operator policy shop/most",
         "parameter shop/shovel/move",
         "limits of shop",
@@ -113,7 +113,7 @@ def test_only_what_was_declared_and_nobody_has_changed_goes() -> None:
 
 def test_a_virtual_host_goes_as_a_whole() -> None:
     plan = rules.plan(wanted({}, USERS), passwords(), settled())
-    assert [rules.told(key) for key in plan.goes] == ["vhost shop"]
+    assert [model.describe(key) for key in plan.goes] == ["vhost shop"]
 
 
 def test_a_newer_ledger_is_refused() -> None:
@@ -215,7 +215,7 @@ def test_a_restore_overwrites_nothing_and_revives_nothing_that_was_undeclared() 
     backup["users"].append({"name": "manual", "password_hash": "abcd"})
     raised = {"short": {"pattern": "^orders$", "definition": {"max-length": 10**6}}}
     chosen = restore.select(backup, settled({"shop": {**VHOSTS["shop"], "policies": raised}}, []))
-    assert list(map(rules.told, chosen.entries)) == ["user manual", "permission shop/manual", "queue shop/by-hand"]
+    assert list(map(model.describe, chosen.entries)) == ["user manual", "permission shop/manual", "queue shop/by-hand"]
     assert chosen.entries["users", "manual"]["password_hash"] == "abcd"
     assert chosen.entries["queues", "shop", "by-hand"]["arguments"] == {"x-queue-type": "classic"}
     assert chosen.differs == [("policies", "shop", "short")]
