@@ -1,0 +1,50 @@
+# Copyright: (c) 2026, Holdfast contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Addresses and networks as people write them: CIDR, a netmask, or a range."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+from typing import Any
+
+import netaddr
+
+from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems import UnfitError
+
+
+def parse(value: Any, key: str, *, strict: bool = True) -> list[str]:
+    """Return an address as it is, a network in CIDR notation, and a range as the networks that cover it exactly.
+
+    strict: refuse `10.0.0.5/24`, which may mean the host or its network.
+
+    :raises UnfitError: it is none of these.
+    """
+    text = str(value).strip()
+    try:
+        if "-" in text:
+            first, last = (part.strip() for part in text.split("-"))
+            return [str(network) for network in netaddr.IPRange(first, last).cidrs()]
+        if "/" not in text:
+            netaddr.IPAddress(text)
+            return [text]
+        network = netaddr.IPNetwork(text)
+    except (netaddr.AddrFormatError, ValueError):
+        fix = "write 10.0.0.5 or 10.0.0.0/24"
+        raise UnfitError(key, value, "neither an address nor a network", fix) from None
+    if strict and network.ip != network.network:
+        raise UnfitError(key, value, "an address within a network, not the network", f"write {network.cidr}")
+    return [str(network.cidr)]
+
+
+def merged(texts: Iterable[str]) -> list[str]:
+    """Sort by address and drop each entry that another one contains: an nftables set refuses overlapping intervals.
+
+    Adjacent entries stay apart, so that a host's address can be found in a firewall or in pg_hba.conf.
+    """
+    networks = {netaddr.IPNetwork(text): text for text in texts}
+    kept: list[netaddr.IPNetwork] = []
+    for network in sorted(networks):
+        if not kept or network not in kept[-1]:
+            kept.append(network)
+    return [networks[network] for network in kept]
