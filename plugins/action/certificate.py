@@ -66,6 +66,7 @@ class ActionModule(ActionBase):
             paths = list(seen["paths"])
             if reasons and not self._task.check_mode:
                 payload["chains"] = {name: chains[name] for name in reasons}
+                payload["deferred"] = [name for name, reason in reasons.items() if pki.is_renaming(reason)]
                 done = self._execute_module(module_args={**call, "payload": payload}, task_vars=task_vars)
                 trips += 1
                 if done.get("failed"):

@@ -17,6 +17,8 @@ description:
   - A certificate is issued when it is missing or can't be read, was made for another key or by another CA,
     lacks a name or has one too many, has another usage, lives longer than O(lifetime), is not valid yet or
     any more, or when two thirds of its life are over.
+  - When the names of a valid certificate change and O(bundle) has been applied on the host before, the new certificate
+    is installed by the next successful apply of that bundle. So a refused configuration keeps its old certificate.
   - One module call when there is nothing to issue, two otherwise, for any number of certificates.
 attributes:
   check_mode:

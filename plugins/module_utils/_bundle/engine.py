@@ -115,6 +115,8 @@ class _Transaction:
             self._validate(plan.steps, list(manifest["files"]), manifest["validate"])
         if not self.check:
             self._commit(plan, manifest, current)
+            if self.request["op"] == "apply" and "confirm" not in self.result:
+                self._install_deferred()
         return {**self.result, **self._recovered}
 
     # -- before --------------------------------------------------------------------------------------------------------
@@ -300,6 +302,17 @@ class _Transaction:
             if not isinstance(error, OSError):
                 raise
             self.result["warnings"] = [f"the next run of this bundle has to tidy up on the host: {_explain(error)}"]
+
+    def _install_deferred(self) -> None:
+        """Install certificates with changed names, now that the configuration that they belong to is in force."""
+        deferred = self.store.deferred()
+        for path, entry in deferred.items():
+            effects = bundle_plan.merge_effects(self.result["effects"], entry["effects"])
+            self.store.write_pending(effects)
+            bundle_store.write_durably(Path(path), entry["content"], 0o644)
+            self.result.update(changed=True, effects=effects, effect=bundle_plan.strongest(effects))
+        if deferred:
+            self.store.write_deferred({})
 
     def _number(self, manifest: bundle_plan.Manifest, current: bundle_plan.Manifest) -> int:
         """The current generation when it holds the same files, the one to go back to, or a new one."""

@@ -11,6 +11,7 @@
         <name>/current                  which generation is in force, by which transaction, and the directories it made
         <name>/journal.json             there while a transaction is under way (see `engine`)
         <name>/pending.json             {unit: reload|restart} that was caused and not carried out yet
+        <name>/deferred.json            {path: {content, effects}}: certificates that are installed with the next apply
         <name>/outcome.json             how the last transaction that had to be confirmed ended
 
 Every file is replaced by a rename of a synced sibling: a reader sees the old one or the new one.
@@ -57,11 +58,12 @@ def naming(path: Path | str) -> Iterator[None]:
         raise OSError(error.errno, error.strerror, str(path)) from error
 
 
-def write_durably(path: Path, text: str) -> None:
-    """Replace a file of root's (0600) so that it survives a power cut, whole. Raises OSError."""
+def write_durably(path: Path, text: str, mode: int = 0o600) -> None:
+    """Replace a file of root's so that it survives a power cut, whole. Raises OSError."""
     new = path.with_name(f".{path.name}.new")
     descriptor = os.open(new, os.O_WRONLY | os.O_CREAT | os.O_TRUNC | os.O_CLOEXEC, 0o600)
     with naming(path), os.fdopen(descriptor, "w", encoding="utf-8") as stream:
+        os.fchmod(descriptor, mode)
         stream.write(text)
         stream.flush()
         os.fsync(descriptor)
@@ -130,7 +132,7 @@ class Store:
         ours = [*record["files"], *record["directories"]]
         # Directories that are not needed any more go once they are empty.
         idle = [path for path in standing["made"] if not any(f"{one}/".startswith(f"{path}/") for one in ours)]
-        state = ["current", "journal.json", "pending.json", f"generations/{standing['generation']}.json"]
+        state = ["current", "journal.json", "pending.json", "deferred.json", f"generations/{standing['generation']}.json"]
         return [*ours, *(f"{path}/" for path in idle), *(str(self.directory / name) for name in state)]
 
     # -- generations -------------------------------------------------------------------------------------------------
@@ -185,6 +187,15 @@ class Store:
             write_durably(self.directory / "pending.json", json.dumps(effects, sort_keys=True))
         else:
             (self.directory / "pending.json").unlink(missing_ok=True)
+
+    def deferred(self) -> dict[str, Any]:
+        return read_json(self.directory / "deferred.json") or {}
+
+    def write_deferred(self, deferred: dict[str, Any]) -> None:
+        if deferred:
+            write_durably(self.directory / "deferred.json", json.dumps(deferred, sort_keys=True))
+        else:
+            (self.directory / "deferred.json").unlink(missing_ok=True)
 
     def outcome(self) -> dict[str, Any]:
         return read_json(self.directory / "outcome.json") or {}

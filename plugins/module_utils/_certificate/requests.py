@@ -16,7 +16,7 @@ import os
 import pwd
 import stat
 from collections.abc import Iterator, Mapping
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from pathlib import Path
 from typing import Any
 
@@ -45,6 +45,7 @@ class Task:
     chains: PEM to install by name; empty in the first call of a run.
     bundle, effects: what has to happen to units ({unit: reload|restart}) that hold the old files, and the bundle with
     which it waits. trust_effects: what has to happen besides when `ca.crt` changes.
+    deferred: the chains whose names change. The bundle installs them when it has accepted the new configuration.
     """
 
     directory: Path
@@ -54,6 +55,7 @@ class Task:
     bundle: str = ""
     effects: Mapping[str, str] = field(default_factory=dict)
     trust_effects: Mapping[str, str] = field(default_factory=dict)
+    deferred: tuple[str, ...] = ()
 
     @classmethod
     def of(cls, directory: str, payload: Mapping[str, Any]) -> Task:
@@ -69,13 +71,15 @@ class Task:
             payload.get("bundle", ""),
             payload.get("effects") or {},
             payload.get("trust_effects") or {},
+            tuple(payload.get("deferred") or ()),
         )
 
     @property
     def rests_on(self) -> list[str]:
         """The paths that the answer "nothing to do" rests on. See `_host/settled`."""
         names = ["ca.crt", *(f"{slot.name}.{kind}" for slot in self.slots for kind in ("key", "crt"))]
-        return [str(self.directory), *(str(self.directory / name) for name in names)]
+        deferred = bundle_store.ROOT / self.bundle / "deferred.json"
+        return [str(self.directory), *(str(self.directory / name) for name in names), str(deferred)]
 
     @property
     def due(self) -> Mapping[str, str]:
@@ -100,6 +104,9 @@ def converge(task: Task, *, check: bool) -> dict[str, Any]:
             _make_directory(task.directory)
     report: dict[str, Any] = {}
     with _alone(task.directory, check):
+        if not check:
+            task, deferred = _defer(task)
+            paths += deferred
         if task.due and not check:
             _note_effects(task)
         if task.authority is not None:
@@ -129,6 +136,25 @@ def converge(task: Task, *, check: bool) -> dict[str, Any]:
                 paths.append(str(certificate))
             report[slot.name] = {"request": request, "chain": _read(certificate)}
     return {"changed": bool(paths), "paths": paths, "certificates": report}
+
+
+def _defer(task: Task) -> tuple[Task, list[str]]:
+    """Hand the deferred chains to the bundle, and drop those that an earlier, refused run left there.
+
+    Returns the task without them, and their paths. A bundle that was never applied has no configuration to protect.
+    """
+    store = bundle_store.Store(task.bundle, bundle_store.ROOT)
+    if not (task.bundle and store.current() and (task.deferred or store.deferred())):
+        return task, []
+    paths = {slot.name: str(task.directory / f"{slot.name}.crt") for slot in task.slots}
+    new = {paths[name]: {"content": task.chains[name], "effects": task.effects} for name in task.deferred}
+    try:
+        with bundle_store.host_lock(store.root, task.bundle):
+            others = {path: entry for path, entry in store.deferred().items() if path not in paths.values()}
+            store.write_deferred({**others, **new})
+    except Refused as error:
+        raise Failed(str(error)) from error
+    return replace(task, chains={name: one for name, one in task.chains.items() if name not in task.deferred}), [*new]
 
 
 def _note_effects(task: Task) -> None:

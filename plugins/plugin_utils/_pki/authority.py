@@ -44,6 +44,8 @@ USAGES = {"server": ExtendedKeyUsageOID.SERVER_AUTH, "client": ExtendedKeyUsageO
 MAX_COMMON_NAME = 64
 
 
+_LACKS, _SURPLUS = "lacks the names", "has names that are not wanted:"
+
 # Names that are in every certificate of a host.
 LOCAL_NAMES = ("localhost", "127.0.0.1")
 
@@ -228,6 +230,11 @@ def needs_issue(chain: str | None, public_key: str, authority: Authority, wanted
     return None
 
 
+def is_renaming(reason: str) -> bool:
+    """Whether a reason of `needs_issue` says that the certificate is still valid, but for other names."""
+    return reason.startswith((_LACKS, _SURPLUS))
+
+
 def sign(request: str, authority: Authority, wanted: Wanted, now: datetime) -> str:
     """Issue a certificate for a request (PKCS #10) and return the chain: leaf, intermediate.
 
@@ -293,7 +300,7 @@ def host_names(hostname: str, domain: str | None, address: str | None, extra: It
     hostname: as the inventory has it, short or full. The full name is the first, for it becomes the common name.
     """
     own = [hostname] if is_address(hostname) else [full_name(hostname, domain), hostname.partition(".")[0]]
-    extras = [full_name(name, domain) for name in extra]
+    extras = [str(_address(name) or full_name(name, domain)) for name in extra]
     names = [*own, *extras, *([address] if address else []), *LOCAL_NAMES]
     return tuple(dict.fromkeys(name.lower() for name in names))
 
@@ -305,9 +312,9 @@ def _renew_at(certificate: x509.Certificate) -> datetime:
 
 def _difference(wanted: set[str], present: set[str]) -> str | None:
     if lacking := wanted - present:
-        return f"lacks the names {_listed(lacking)}"
+        return f"{_LACKS} {_listed(lacking)}"
     if surplus := present - wanted:
-        return f"has names that are not wanted: {_listed(surplus)}"
+        return f"{_SURPLUS} {_listed(surplus)}"
     return None
 
 

@@ -261,6 +261,7 @@ def test_a_unit_that_holds_the_old_certificate_is_reloaded(fresh: None) -> None:
 
 
 def test_names_and_usage_follow_the_declaration(issued: None) -> None:
+    on("data-a1", "rm -rf /var/lib/holdfast/bundles/etcd")  # new names would wait for it
     more = {**CERTIFICATES, "etcd": {**CERTIFICATES["etcd"], "names": ["etcd", "kv"], "usage": ["server"]}}
     run = play(test_certificates=more)
     assert run.reasons() == {"etcd": "lacks the names kv.lab.internal", "peer": ""}

@@ -109,5 +109,6 @@ def test_one_at_a_time(kept: store.Store) -> None:
 def test_that_nothing_is_to_be_done_rests_on_files_and_on_what_is_remembered(kept: store.Store) -> None:
     fill(kept, 3, "a/b.conf")
     kept.put_in_force({"generation": 3, "txid": "t", "made": ["/etc/a", "/etc/not needed any more"]})
-    state = [str(kept.directory / name) for name in ("current", "journal.json", "pending.json", "generations/3.json")]
+    names = ("current", "journal.json", "pending.json", "deferred.json", "generations/3.json")
+    state = [str(kept.directory / name) for name in names]
     assert kept.rests_on() == ["/etc/a/b.conf", "/etc/not needed any more/", *state]

@@ -12,6 +12,7 @@ from typing import Any
 
 import pytest
 
+from ansible_collections.holdfast.platform.plugins.module_utils._bundle import engine
 from ansible_collections.holdfast.platform.plugins.module_utils._bundle import store as bundle_store
 from ansible_collections.holdfast.platform.plugins.module_utils._certificate import requests
 from ansible_collections.holdfast.platform.plugins.module_utils._certificate.requests import Task, converge
@@ -191,6 +192,31 @@ def test_effects_are_noted_before_a_file_changes(
     with pytest.raises(KeyboardInterrupt):
         call(tmp_path / "pki", chains={"etcd": CHAIN + CHAIN}, bundle="etcd", effects={"a.service": "reload"})
     assert bundle_store.read_pending("etcd", bundles)["a.service"] == "reload"
+
+
+@pytest.mark.parametrize("reverted", [False, True])
+def test_new_names_are_installed_by_the_bundle(tmp_path: Path, bundles: Path, *, reverted: bool) -> None:
+    directory, renamed = tmp_path / "pki", CHAIN + CHAIN
+    given: dict[str, Any] = {"bundle": "etcd", "effects": {"a.service": "reload"}}
+    call(directory, chains={"etcd": CHAIN})
+    assert call(directory, chains={"etcd": renamed}, deferred=["etcd"], **given)["changed"]
+    assert (directory / "etcd.crt").read_text() == CHAIN
+    assert "a.service" not in bundle_store.read_pending("etcd", bundles)
+    if reverted:
+        assert not call(directory, **given)["changed"]
+    manifest = {"files": {}, "directories": {}, "validate": [], "keep": 5}
+    result = engine.run({"op": "apply", "name": "etcd", "manifest": manifest}, {}, check=False, diff=False, root=bundles)
+    assert (directory / "etcd.crt").read_text() == (CHAIN if reverted else renamed)
+    assert files(directory) == {"ca.crt": "0o644", "etcd.crt": "0o644", "etcd.key": "0o600"}
+    assert result["effects"] == bundle_store.read_pending("etcd", bundles)
+    assert ("a.service" in result["effects"]) != reverted
+    assert bundle_store.Store("etcd", bundles).deferred() == {}
+
+
+@pytest.mark.usefixtures("bundles")
+def test_new_names_do_not_wait_for_a_bundle_that_was_never_applied(tmp_path: Path) -> None:
+    call(tmp_path / "pki", chains={"etcd": CHAIN}, deferred=["etcd"], bundle="never-applied")
+    assert (tmp_path / "pki/etcd.crt").read_text() == CHAIN
 
 
 def die(*_: Any, **__: Any) -> None:

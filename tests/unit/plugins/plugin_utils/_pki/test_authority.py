@@ -338,6 +338,7 @@ def test_repr_holds_no_key() -> None:
         (("db1", None, None), ("db1",)),
         (("DB1", "Lab.Internal", None, ("postgresql",)), ("db1.lab.internal", "db1", "postgresql.lab.internal")),
         (("db1", "lab", None, ("sql.example.org", "db1")), ("db1.lab", "db1", "sql.example.org")),
+        (("db1", "lab", None, ("10.0.0.10", "FD00:0::1")), ("db1.lab", "db1", "10.0.0.10", "fd00::1")),
         (("localhost", None, "127.0.0.1"), ()),
         (("10.0.1.11", "example.org", "10.0.1.11"), ("10.0.1.11",)),
     ],
