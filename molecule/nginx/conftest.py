@@ -9,25 +9,45 @@ import http.client
 import json
 import socket
 import ssl
+import subprocess
 from base64 import b64encode
 from collections.abc import Iterator
 from dataclasses import dataclass, field
+from typing import Any
 
 import pytest
 
-from tests.integration.conftest import RunningLab
+from tests.integration.conftest import ROOT, RunningLab
 
-#: Answers with what it was asked, to see what nginx tells it.
+#: Echoes the request on ports 8098 and 8099. Some paths misbehave; /run/echo.log has a line for each request.
 ECHO = """
-import http.server, json
+import http.server, json, ssl, sys, threading, time
 class Echo(http.server.BaseHTTPRequestHandler):
     def do_GET(self):
-        body = json.dumps({"path": self.path, **self.headers}).encode()
-        self.send_response(200)
+        with open("/run/echo.log", "a") as log:
+            print(self.path, file=log)
+        self.rfile.read(int(self.headers.get("Content-Length", 0)))
+        if self.path == "/crash":
+            return
+        if self.path == "/late":
+            time.sleep(3)
+        address, port = self.connection.getsockname()
+        body = json.dumps({"path": self.path, "address": address, "port": port, **self.headers}).encode()
+        self.send_response(503 if self.path == "/busy" else 200)
+        for number in range({"/login": 3, "/huge": 20}.get(self.path, 0)):
+            self.send_header("Set-Cookie", f"part{number}={'x' * 2000}")
         self.send_header("Content-Length", str(len(body)))
         self.end_headers()
         self.wfile.write(body)
-http.server.ThreadingHTTPServer(("127.0.0.1", 8099), Echo).serve_forever()
+    do_POST = do_GET
+for listener in sys.argv[1:] or ["127.0.0.1:8098", "127.0.0.1:8099"]:
+    address, port, *pem = listener.split(":")
+    server = http.server.ThreadingHTTPServer((address, int(port)), Echo)
+    if pem:
+        tls = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
+        tls.load_cert_chain(*pem)
+        server.socket = tls.wrap_socket(server.socket, server_side=True)
+    threading.Thread(target=server.serve_forever).start()
 """
 
 
@@ -54,21 +74,28 @@ class Edge:
     domain: str
     trust: ssl.SSLContext = field(repr=False)
 
-    def get(self, host: str, name: str, path: str, login: tuple[str, str] | None = None) -> Answer:
-        """Ask one host for a path of a name."""
+    def get(
+        self, host: str, name: str, path: str, login: tuple[str, str] | None = None, body: bytes = b"", **more: str
+    ) -> Answer:
+        """Request a path of a site from one host; with a body it is a POST. more: request headers."""
         server = f"{name}.{self.domain}"
-        headers = {"Host": server}
+        headers = {"Host": server, **more}
         if login:
             headers["Authorization"] = f"Basic {b64encode(':'.join(login).encode()).decode()}"
         plain = socket.create_connection((self.lab.address(host), 443), timeout=10)
         connection = http.client.HTTPConnection(server)
         connection.sock = self.trust.wrap_socket(plain, server_hostname=server)
         try:
-            connection.request("GET", path, headers=headers)
+            connection.request("POST" if body else "GET", path, body or None, headers)
             answer = connection.getresponse()
             return Answer(answer.status, {k.lower(): v for k, v in answer.getheaders()}, answer.read().decode())
         finally:
             connection.close()
+
+    def deploy(self, **variables: Any) -> subprocess.CompletedProcess[str]:
+        """Run the role on the first host, with these variables."""
+        options = ("--tags", "nginx", "--limit", self.hosts[0], "-e", json.dumps(variables))
+        return self.lab.play(ROOT / "playbooks/site.yml", *options)
 
 
 @pytest.fixture(scope="session")

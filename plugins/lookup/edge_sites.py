@@ -19,6 +19,25 @@ options:
     type: list
     elements: dict
     required: true
+  headers:
+    description: Response headers of all sites, C(nginx_headers).
+    type: dict
+    default: {}
+  directives:
+    description: Extra directives of the C(http) block, C(nginx_directives).
+    type: raw
+    default: ''
+  trusted_proxies:
+    description: Networks of proxies in front of nginx, C(nginx_trusted_proxies).
+    type: list
+    elements: str
+    default: []
+  resolver:
+    description:
+      - The contents of the host's C(/etc/resolv.conf) and C(/etc/hosts).
+      - Without them, no backend name is resolved per request.
+    type: str
+    default: ''
 """
 
 EXAMPLES = r"""
@@ -31,7 +50,11 @@ RETURN = r"""
 _raw:
   description:
     - One item with C(sites) (a list, each with C(name), C(names), C(own) and C(paths)) and C(upstreams), by name, each
-      with C(servers), C(scheme) and C(server_name).
+      with C(servers), C(scheme), C(server_name), and C(dynamic) if its name is resolved per request.
+    - The item, each site and each path have C(headers), C(request_headers) (pairs of name and quoted value) and
+      C(directives) (lines). A path also has its declared keys, C(location) and C(upstream).
+    - The item also has C(trusted_proxies), C(resolvers), C(dns_names) (backend names that O(resolver) decides on) and
+      C(secret) (whether a request header looks like a credential).
   type: list
   elements: dict
 """
@@ -42,7 +65,8 @@ from ansible.errors import AnsibleError
 from ansible.plugins.lookup import LookupBase
 
 from ansible_collections.holdfast.platform.plugins.plugin_utils._edge.behind import Known
-from ansible_collections.holdfast.platform.plugins.plugin_utils._edge.sites import resolved
+from ansible_collections.holdfast.platform.plugins.plugin_utils._edge.resolver import Resolver
+from ansible_collections.holdfast.platform.plugins.plugin_utils._edge.sites import Settings, resolved
 from ansible_collections.holdfast.platform.plugins.plugin_utils._site.inventory import Inventory
 from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems import InvalidError
 
@@ -53,7 +77,13 @@ class LookupModule(LookupBase):
     def run(self, terms: list[Any], variables: dict[str, Any] | None = None, **kwargs: Any) -> list[dict[str, Any]]:
         """Return a list that holds the sites and their upstreams."""
         self.set_options(var_options=variables, direct=kwargs)
+        settings = Settings(
+            headers=self.get_option("headers") or {},
+            directives=self.get_option("directives"),
+            trusted_proxies=self.get_option("trusted_proxies"),
+            resolver=Resolver.parse(self.get_option("resolver")),
+        )
         try:
-            return [resolved(terms[0], Known.of(Inventory(variables or {}, self._templar)))]
+            return [resolved(terms[0], Known.of(Inventory(variables or {}, self._templar)), settings)]
         except InvalidError as error:
             raise AnsibleError(str(error)) from error

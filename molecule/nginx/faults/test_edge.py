@@ -48,9 +48,14 @@ def test_who_gets_in(office: Edge) -> None:
 
 @pytest.mark.contract
 def test_settings_that_nginx_refuses_are_not_used(edge: Edge) -> None:
-    done = edge.lab.play(SITE, "--tags", "nginx", "-e", "nginx_body_size=ten")
+    """The refused configuration renames the site, so it also needs another certificate."""
+    host, files = edge.hosts[0], "cat /etc/nginx/nginx.conf /etc/holdfast/pki/nginx/nginx.crt"
+    before = edge.lab.run(host, files)
+    renamed = {"renamed": {"paths": {"/": {"service": "prometheus"}}}}
+    done = edge.deploy(nginx_sites=renamed, nginx_directives="client_body_tiemout 5s;")
     assert done.returncode != 0
-    assert '"client_max_body_size" directive invalid value' in done.stdout
+    assert 'unknown directive "client_body_tiemout"' in done.stdout
+    assert edge.lab.run(host, files) == before
     assert edge.get(edge.hosts[0], "prometheus", "/").status == 401
 
 

@@ -8,15 +8,17 @@ Both are {servers (address:port), scheme, server_name}; the last one is what the
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Mapping, Sequence
+from collections.abc import Callable, Collection, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any
 from urllib.parse import urlsplit
 
 from ansible_collections.holdfast.platform.plugins.plugin_utils._services import catalogue as services_catalogue
 from ansible_collections.holdfast.platform.plugins.plugin_utils._services.catalogue import Catalogue
+from ansible_collections.holdfast.platform.plugins.plugin_utils._site import networks as site_networks
+from ansible_collections.holdfast.platform.plugins.plugin_utils._site.inputs import listed
 from ansible_collections.holdfast.platform.plugins.plugin_utils._site.inventory import Inventory
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems import InvalidError, Problem
+from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems import InvalidError, Problem, UnfitError
 
 
 @dataclass(frozen=True)
@@ -39,6 +41,17 @@ class Known:
 def refused(key: str, value: Any, reason: str, fix: str) -> InvalidError:
     """Return the error about what stands at a key, which begins with its variable."""
     return InvalidError([Problem(key.partition(".")[0], key, value, reason, fix)])
+
+
+def networks(given: Any, key: str) -> list[str]:
+    """Return addresses, networks, netmasks and ranges as merged CIDR networks. A string may list several.
+
+    :raises InvalidError: an item is none of these.
+    """
+    try:
+        return site_networks.merged(one for item in listed(given) for one in site_networks.parse(item, key, strict=False))
+    except UnfitError as error:
+        raise refused(*error.args) from None
 
 
 def service(given: Mapping[str, Any], key: str, known: Known) -> tuple[str, dict[str, Any]]:
@@ -65,19 +78,22 @@ def service(given: Mapping[str, Any], key: str, known: Known) -> tuple[str, dict
     }
 
 
-def servers(urls: Iterable[str], key: str) -> dict[str, Any]:
-    """Read the URLs of servers that stand at a key.
+def servers(urls: Collection[str], key: str, server_name: str = "") -> dict[str, Any]:
+    """Read the URLs of servers that stand at a key. server_name: the name in their certificates, if it is given.
 
-    :raises InvalidError: no one certificate can be right for them.
+    :raises InvalidError: a port is out of range, or no one certificate can be right for them.
     """
     parts = [urlsplit(url) for url in urls]
+    for url, part in zip(urls, parts, strict=True):
+        if int(part.netloc.partition(":")[2] or 1) not in range(1, 65536):
+            raise refused(f"{key}.to", url, "the port is out of range", "write a port from 1 to 65535")
     hosts, schemes = {str(part.hostname) for part in parts}, {part.scheme for part in parts}
-    if len(schemes) > 1 or (schemes == {"https"} and len(hosts) > 1):
+    if len(schemes) > 1 or (schemes == {"https"} and len(hosts) > 1 and not server_name):
         fix = "take servers with one name, or a service of the site"
         raise refused(f"{key}.to", list(urls), "their certificates have no name in common", fix)
     (scheme,) = schemes
     return {
         "servers": [f"{part.hostname}:{part.port or {'http': 80, 'https': 443}[scheme]}" for part in parts],
         "scheme": scheme,
-        "server_name": min(hosts) if scheme == "https" else "",
+        "server_name": (server_name or min(hosts)) if scheme == "https" else "",
     }

@@ -5,45 +5,175 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, field
 from typing import Any
 
-from ansible_collections.holdfast.platform.plugins.plugin_utils._edge import behind as others
-from ansible_collections.holdfast.platform.plugins.plugin_utils._edge.behind import Known
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems import InvalidError, Problem, structure
+from ansible_collections.holdfast.platform.plugins.plugin_utils._edge import behind, nginx
+from ansible_collections.holdfast.platform.plugins.plugin_utils._edge.behind import Known, refused
+from ansible_collections.holdfast.platform.plugins.plugin_utils._edge.resolver import Resolver, dns_name
+from ansible_collections.holdfast.platform.plugins.plugin_utils._site.inputs import shaped
+from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems import (
+    InvalidError,
+    UnfitError,
+    structure,
+)
+from ansible_collections.holdfast.platform.plugins.plugin_utils._site.quantities import converted
 
 VARIABLE = "nginx_sites"
+#: What backends receive. `traceparent` lets those that trace continue with the request's id.
+REQUEST_HEADERS = {
+    "Host": "$host",
+    "Upgrade": "$http_upgrade",
+    "Connection": "$connection_wanted",
+    "Authorization": "$authorization",
+    "X-Request-ID": "$request_id",
+    "traceparent": "00-$request_id-$request_span-01",
+    "X-Real-IP": "$remote_addr",
+    "X-Forwarded-For": "$remote_addr",
+    "X-Forwarded-Host": "$host",
+    "X-Forwarded-Proto": "$scheme",
+}
+_DIRECTIVES = {"headers": "add_header", "request_headers": "proxy_set_header"}
+#: Keys of a path that may be written as strings, with their types.
+_TYPES = {
+    **dict.fromkeys(("strip", "buffering", "request_buffering", "resolve"), "bool"),
+    "limit": "int",
+    "to": "list",
+    "allow": "list",
+}
+_QUANTITIES = {
+    "timeout": {"type": "duration", "unit": "s", "min": "1s"},
+    "body_size": {"type": "size", "unit": "B", "min": "1KiB", "allow": [0]},
+}
 
 
-def resolved(declared: Mapping[str, Any], known: Known) -> dict[str, Any]:
-    """Return {sites, upstreams}.
+@dataclass(frozen=True)
+class Settings:
+    """The variables `nginx_headers`, `nginx_directives` and `nginx_trusted_proxies`, and the host's resolver."""
 
-    A site has `name`, `names`, `own` (whether it has a certificate of its own) and `paths`; a path what was declared,
-    and `upstream` where servers answer. An upstream has `servers` (address:port), `scheme`, and `server_name`, which
-    their certificates have in common.
+    headers: Mapping[str, Any] = field(default_factory=dict)
+    directives: Any = ""
+    trusted_proxies: Any = ()
+    resolver: Resolver = field(default_factory=Resolver)
 
-    :raises InvalidError: with everything that is wrong.
+
+def resolved(declared: Mapping[str, Any], known: Known, settings: Settings | None = None) -> dict[str, Any]:
+    """Return what the template of nginx.conf needs. The lookup `edge_sites` documents the keys.
+
+    :raises InvalidError: with what is wrong.
     """
+    settings = settings or Settings()
+    declared = {str(name): _normalized(site, f"{VARIABLE}.{name}") for name, site in declared.items()}
     if problems := structure(declared, "edge", VARIABLE):
         raise InvalidError(problems)
+    inherited = {
+        "headers": nginx.headers(settings.headers, "nginx_headers"),
+        "request_headers": nginx.headers(REQUEST_HEADERS, ""),
+    }
     upstreams: dict[str, dict[str, Any]] = {}
     sites = []
     for name, site in sorted(declared.items()):
+        block, of_site = _block(site, f"{VARIABLE}.{name}", inherited)
         paths = list[dict[str, Any]]()
         for path, given in site["paths"].items():
-            key, behind = f"{VARIABLE}.{name}.paths.{path}", ""
+            key, upstream = f"{VARIABLE}.{name}.paths.{path}", ""
             if "service" in given:
-                port, upstream = others.service(given, key, known)
-                behind = f"{given['service']}-{port}"
-                upstreams[behind] = upstream
+                port, servers = behind.service(given, key, known)
+                upstream = f"{given['service']}-{port}"
+                upstreams[upstream] = servers
             elif "to" in given:
-                behind = f"{name}-{len(paths)}"
-                upstreams[behind] = others.servers(given["to"], key)
-            paths.append({"path": path, **given, "upstream": behind})
+                upstream = f"{name}-{len(paths)}"
+                upstreams[upstream] = _servers(given, key, settings.resolver)
+            paths.append({**_location(path, given, key), **_block(given, key, of_site)[0], "upstream": upstream})
         names = site.get("names") or [f"{name}.{known.domain}" if known.domain else name]
-        sites.append({"name": name, "names": names, "own": "certificate" in site, "paths": paths})
+        sites.append({"name": name, "names": names, "own": "certificate" in site, "paths": paths, **block})
     _distinct(sites)
-    return {"sites": sites, "upstreams": upstreams}
+    blocks = [block for site in declared.values() for block in (site, *site["paths"].values())]
+    sent = [name for block in blocks for name in block.get("request_headers", ())]
+    return {
+        "sites": sites,
+        "upstreams": upstreams,
+        **{kind: list(one.values()) for kind, one in inherited.items()},
+        "directives": nginx.directives(settings.directives, "nginx_directives"),
+        "trusted_proxies": behind.networks(settings.trusted_proxies, "nginx_trusted_proxies"),
+        "resolvers": list(settings.resolver.servers),
+        "dns_names": [name for one in upstreams.values() if (name := dns_name(one["servers"]))],
+        "secret": any(re.search("auth|key|pass|secret|token", name.lower()) for name in sent),
+    }
+
+
+def _normalized(site: Any, key: str) -> Any:
+    """Convert "yes", "20", "5m" and single items to their types. The schema reports everything else."""
+    if not isinstance(site, Mapping) or not isinstance(site.get("paths"), Mapping):
+        return site
+    made = {**site, "paths": {}}
+    if isinstance(site.get("names"), str):
+        made["names"] = [site["names"]]
+    if isinstance(made.get("names"), list):
+        made["names"] = [one for item in made["names"] for one in _split(item)]
+    for path, given in site["paths"].items():
+        where = f"{key}.paths.{path}"
+        made["paths"][path] = (
+            {name: _typed(name, value, f"{where}.{name}") for name, value in given.items()}
+            if isinstance(given, Mapping)
+            else given
+        )
+    return made
+
+
+def _split(item: Any) -> list[Any]:
+    return item.replace(",", " ").split() if isinstance(item, str) else [item]
+
+
+def _typed(name: str, value: Any, key: str) -> Any:
+    try:
+        if name in _QUANTITIES:
+            return converted(value, _QUANTITIES[name], key)
+        return shaped(value, {"type": _TYPES[name]}, key) if name in _TYPES else value
+    except UnfitError as error:
+        raise refused(*error.args) from None
+
+
+def _block(
+    given: Mapping[str, Any], key: str, inherited: Mapping[str, nginx.Headers]
+) -> tuple[dict[str, Any], dict[str, nginx.Headers]]:
+    """Return the directives and headers of a site or path, and the headers that apply below it."""
+    lines = nginx.directives(given.get("directives"), f"{key}.directives")
+    block: dict[str, Any] = {"directives": lines}
+    effective = {}
+    for kind, directive in _DIRECTIVES.items():
+        own = nginx.headers(given.get(kind, {}), f"{key}.{kind}")
+        block[kind] = list(nginx.block_headers(inherited[kind], own, directive, lines).values())
+        effective[kind] = inherited[kind] | own
+    return block, effective
+
+
+def _servers(given: Mapping[str, Any], key: str, resolver: Resolver) -> dict[str, Any]:
+    found = behind.servers(given["to"], key, given.get("server_name", ""))
+    for name in ("ca", "server_name"):
+        if name in given and found["scheme"] != "https":
+            raise refused(f"{key}.{name}", None, "has no effect without TLS", "write https:// in `to`, or remove it")
+    return found | ({"dynamic": True} if given.get("resolve", True) and resolver.resolves(found["servers"]) else {})
+
+
+def _location(path: str, given: Mapping[str, Any], key: str) -> dict[str, Any]:
+    """Return the declared keys of a path, with `location`, `rewrite`, `allow` and `redirect` in nginx syntax."""
+    modifier, pattern = nginx.location(path)
+    made = {"path": path, **given, "location": f"{modifier} {nginx.argument(pattern)}".lstrip()}
+    if given.get("strip"):
+        if modifier.startswith("~"):
+            fix = "remove it, or use a `rewrite` in `directives`"
+            raise refused(f"{key}.strip", True, "a regular expression has no prefix to strip", fix)
+        made["rewrite"] = nginx.stripping(pattern)
+    if "allow" in given:
+        made["allow"] = behind.networks(given["allow"], f"{key}.allow")
+    if "redirect" in given:
+        made["redirect"] = nginx.quoted(given["redirect"])
+        for name in sorted(given.keys() & {"allow", "login", "limit", "strip"}):
+            raise refused(f"{key}.{name}", None, "has no effect on a redirect", "remove it")
+    return made
 
 
 def _distinct(sites: Sequence[Mapping[str, Any]]) -> None:
@@ -53,6 +183,4 @@ def _distinct(sites: Sequence[Mapping[str, Any]]) -> None:
             other = taken.setdefault(name.lower(), site["name"])
             if other != site["name"]:
                 key = f"{VARIABLE}.{site['name']}.names"
-                raise InvalidError(
-                    [Problem(VARIABLE, key, name, f"{other} answers to it, too", "give it to one of them")]
-                )
+                raise refused(key, name, f"{other} answers to it, too", "give it to one of them")

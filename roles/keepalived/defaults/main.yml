@@ -10,8 +10,14 @@ keepalived_interface: ""
 # Number that tells this address from others on the same network, 1 to 255.
 keepalived_router_id: 64
 
+# More virtual IPs by name, each with `address` and `router_id`. `interface`, `check`, `port`, `path` and `ca` default to the variables of those names.
+keepalived_instances: {}
+
 # Service
 # -------
+# How each host checks its own service: an https or http request, or a tcp connection.
+keepalived_check: https
+
 # Who serves at it: a host that does not answer there with status 200 gives the address up. The default is the API of Kubernetes.
 keepalived_port: "{{ lookup('holdfast.platform.port', 'kubernetes', 'api') }}"
 keepalived_path: /readyz

@@ -16,8 +16,21 @@ argument_specs:
         description: Number that tells this address from others on the same network, 1 to 255.
         type: int
         default: 64
+      keepalived_instances:
+        description: More virtual IPs by name, each with `address` and `router_id`. `interface`, `check`, `port`, `path` and
+          `ca` default to the variables of those names.
+        type: dict
+        default: {}
+      keepalived_check:
+        description: 'How each host checks its own service: an https or http request, or a tcp connection.'
+        type: str
+        choices:
+          - https
+          - http
+          - tcp
+        default: https
       keepalived_port:
-        description: Port where the service answers on every host, over TLS.
+        description: Port where the service answers on every host.
         type: int
         default: 6443
       keepalived_path:

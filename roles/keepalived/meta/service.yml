@@ -8,4 +8,6 @@ ports:
   vrrp: {number: 112, protocol: ip, fixed: true, closed: true}   # it has no ports
 flows:
   - {from: keepalived, to: vrrp}
+inputs:
+  keepalived_instances: {address: str, router_id: int, interface: str, check: str, port: int, path: str, ca: str}
 verbs: [main, verify]

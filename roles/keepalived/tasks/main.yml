@@ -1,8 +1,7 @@
 ---
-- name: Make sure that there is an address
+- name: Validate the virtual IPs
   ansible.builtin.assert:
-    that: keepalived_address is match('^([0-9]+[.]){3}[0-9]+/[0-9]+$')
-    fail_msg: keepalived_address is "{{ keepalived_address }}"; write an IPv4 address with the length of its network, such as 10.0.0.10/24
+    that: __keepalived_instances | length > 0 # the lookup reports what is wrong
     quiet: true
 
 - name: Install the packages
@@ -12,7 +11,7 @@
 - name: Look which interface has the default route
   ansible.builtin.setup:
     gather_subset: ["!all", "!min", network]
-  when: not keepalived_interface
+  when: __keepalived_instances | rejectattr('interface') | list | length > 0
 
 - name: Apply the configuration
   holdfast.platform.bundle:
@@ -22,7 +21,7 @@
       - [/usr/sbin/keepalived, --config-test, --use-file, /etc/keepalived/keepalived.conf]
   register: __keepalived_bundle
 
-- name: Run it
+- name: Start or reload keepalived
   holdfast.platform.member:
     service: keepalived
     units: [keepalived.service]

@@ -1,8 +1,6 @@
 ---
-- name: Ask the service at the address
+- name: Probe the service at each virtual IP
   holdfast.platform.host_health:
     units: [keepalived.service]
-    urls:
-      - url: "https://{{ keepalived_address | split('/') | first }}{{ __keepalived_answers }}"
-        ca: "{{ keepalived_ca }}"
-        says: the service does not answer at the shared address
+    urls: "{{ __keepalived_probes.urls }}"
+    checks: "{{ __keepalived_probes.checks }}"

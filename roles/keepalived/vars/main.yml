@@ -1,5 +1,20 @@
 ---
-__keepalived_members: "{{ lookup('holdfast.platform.hosts', 'keepalived') }}"
-__keepalived_names: "{{ __keepalived_members | map(attribute='name') }}"
-__keepalived_self: "{{ __keepalived_members | selectattr('name', 'equalto', inventory_hostname) | first }}"
-__keepalived_answers: ":{{ keepalived_port }}{{ keepalived_path }}"
+__keepalived_instances: >-
+  {{ query('holdfast.platform.vrrp_instances', {'address': keepalived_address, 'router_id': keepalived_router_id,
+     'interface': keepalived_interface, 'check': keepalived_check, 'port': keepalived_port, 'path': keepalived_path,
+     'ca': keepalived_ca, 'instances': keepalived_instances}) }}
+
+# Each health check again, at the virtual IP.
+__keepalived_probes: >-
+  {%- set probes = {'urls': [], 'checks': []} -%}
+  {%- for one in __keepalived_instances -%}
+  {%- set says = 'the service does not answer at the virtual IP ' ~ one.ip -%}
+  {%- if one.check == 'tcp' -%}
+  {%- set _ = probes.checks.append({'says': says, 'expect': '^open$',
+  'argv': ['timeout', '5', 'bash', '-c', ': </dev/tcp/' ~ one.ip ~ '/' ~ one.port ~ ' && echo open']}) -%}
+  {%- else -%}
+  {%- set _ = probes.urls.append({'says': says, 'url': one.check ~ '://' ~ one.ip ~ ':' ~ one.port ~ one.path}
+  | combine({'ca': one.ca} if one.check == 'https' else {})) -%}
+  {%- endif -%}
+  {%- endfor -%}
+  {{ probes }}

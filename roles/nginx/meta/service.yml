@@ -2,7 +2,7 @@
 # What the rest of the house knows of nginx, which clients meet first.
 tier: edge
 kind: replicated
-after: [base]
+after: [base, consul_names]                    # backends may have names in Consul
 ports:
   http: {number: 80}
   https: {number: 443}
@@ -16,7 +16,13 @@ certificates:
 metrics: {port: metrics}
 probe: {port: https, path: /-/ready}
 inputs:
-  nginx_sites: {names: words, certificate: str, key: str, paths: dict}
+  nginx_sites: {names: list, certificate: str, key: str, paths: dict, headers: dict, request_headers: dict, directives: lines}
+types:
+  nginx_body_size: {type: size, unit: B, min: 1KiB, allow: [0]}
+  nginx_header_size: {type: size, unit: B, min: 8KiB, max: 1MiB}
+  nginx_fail_timeout: {type: duration, unit: s, min: 1s, max: 1h}
+  nginx_max_fails: {type: count}
+  nginx_tries: {type: count, min: 1}
 logs: {files: [/var/log/nginx/access.log, /var/log/nginx/error.log]}
 verbs: [main, verify]
 title: nginx

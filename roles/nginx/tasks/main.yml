@@ -3,6 +3,14 @@
   holdfast.platform.packages:
     names: "{{ __nginx_packages }}"
 
+- name: Read the name servers and local names of the host
+  ansible.builtin.command:
+    argv: [awk, "{print}", /etc/resolv.conf, /etc/hosts] # unlike cat, it ends the last line of each file
+  check_mode: false
+  changed_when: false
+  register: __nginx_resolver
+  when: __nginx_served.dns_names | length > 0
+
 - name: Issue the certificates
   holdfast.platform.certificate:
     service: nginx
@@ -18,7 +26,7 @@
       - [nginx, -t, -q]
   register: __nginx_bundle
 
-- name: Run it
+- name: Start or reload nginx
   holdfast.platform.member:
     service: nginx
     units: "{{ __nginx_units }}"

@@ -1,5 +1,5 @@
 ---
-__nginx_packages: "{{ ['nginx'] + (['prometheus-nginx-exporter'] if __nginx_exported else []) }}"
+__nginx_packages: "{{ ['nginx', 'ca-certificates'] + (['prometheus-nginx-exporter'] if __nginx_exported else []) }}"
 __nginx_unit: nginx.service
 # It runs where somebody asks. nginx itself lets in who shows a certificate, and hands the question on.
 __nginx_exported: "{{ lookup('holdfast.platform.sources', 'nginx', 'metrics') | length > 0 }}"
@@ -12,24 +12,34 @@ __nginx_http: "{{ lookup('holdfast.platform.port', 'nginx', 'http') }}"
 __nginx_https: "{{ lookup('holdfast.platform.port', 'nginx', 'https') }}"
 __nginx_trusted: "{{ __nginx_pki }}/ca.crt"
 __nginx_ready: "https://{{ __nginx_address }}:{{ __nginx_https }}/-/ready"
-__nginx_served: "{{ lookup('holdfast.platform.edge_sites', nginx_sites) }}"
+__nginx_served: >-
+  {{ lookup('holdfast.platform.edge_sites', nginx_sites, headers=nginx_headers, directives=nginx_directives,
+            trusted_proxies=nginx_trusted_proxies | holdfast.platform.listed, resolver=__nginx_resolver.stdout | default('')) }}
+__nginx_ejection: >-
+  max_fails={{ nginx_max_fails | holdfast.platform.typed('nginx_max_fails') }}
+  fail_timeout={{ nginx_fail_timeout | holdfast.platform.typed('nginx_fail_timeout') }}s
 
 # One certificate for the names of all sites that bring none.
 __nginx_certificates:
   nginx:
     owner: root
     usage: [server, client]
-    names: "{{ __nginx_served.sites | rejectattr('own') | map(attribute='names') | flatten }}"
+    names: "{{ __nginx_served.sites | rejectattr('own') | map(attribute='names') | flatten + nginx_names | holdfast.platform.listed }}"
 
 # Certificates of a site's own, and who may log in: a file for each.
 __nginx_files: >-
-  {%- set files = {'/etc/nginx/nginx.conf': {},
+  {%- set served = __nginx_served -%}
+  {%- set files = {'/etc/nginx/nginx.conf': {'mode': '0600' if served.secret else '0644'},
+  '/etc/systemd/system/nginx.service.d/*': {'effect': 'none'},
   '/etc/default/prometheus-nginx-exporter': {'unit': __nginx_exporter, 'effect': 'restart', 'when': __nginx_exported}} -%}
-  {%- for site in __nginx_served.sites -%}
+  {%- for site in served.sites -%}
   {%- if site.own -%}
   {%- set _ = files.update({'/etc/holdfast/nginx/' ~ site.name ~ '.crt': {'content': nginx_sites[site.name].certificate | trim ~ '\n'},
   '/etc/holdfast/nginx/' ~ site.name ~ '.key': {'content': nginx_sites[site.name].key | trim ~ '\n', 'mode': '0600'}}) -%}
   {%- endif -%}
+  {%- for path in site.paths if path.ca is defined -%}
+  {%- set _ = files.update({'/etc/holdfast/nginx/' ~ path.upstream ~ '.ca': {'content': path.ca | trim ~ '\n'}}) -%}
+  {%- endfor -%}
   {%- for path in site.paths if path.login is defined -%}
   {%- set _ = files.update({'/etc/holdfast/nginx/' ~ path.login | replace('/', '-') ~ '.users': {'group': 'www-data', 'mode': '0640',
   'content': lookup('ansible.builtin.template', role_path ~ '/../_common/templates/users.j2', template_vars={'login': path.login})}}) -%}

@@ -1,0 +1,66 @@
+# Copyright: (c) 2026, Holdfast contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Three virtual IPs in one site, with an HTTPS check of nginx, a TCP check and an HTTP check."""
+
+from __future__ import annotations
+
+import urllib.request
+from collections.abc import Iterator
+from pathlib import Path
+
+import pytest
+import yaml
+
+from molecule.nginx.conftest import Edge
+from tests.integration.conftest import ROOT
+from tests.runs import good
+from tests.waiting import eventually
+
+WEB, QUEUE, OTHER = "10.80.1.200", "10.80.1.201", "10.80.2.200"
+#: watch-a1 has no nginx, so its check for WEB fails.
+ZONE_A = {
+    "keepalived_address": f"{WEB}/24",
+    "keepalived_ca": "/etc/holdfast/ca.crt",
+    "keepalived_instances": {"queue": {"address": f"{QUEUE}/24", "router_id": 65, "check": "tcp", "port": 8200}},
+    "base_firewall_flows": [{"port": 8200, "protocol": "tcp", "sources": ["10.80.1.0/24"]}],
+    "nginx_names": [WEB],
+}
+ZONE_B = {"keepalived_address": f"{OTHER}/24", "keepalived_router_id": 66, "keepalived_check": "http"}
+HOSTS = {
+    "edge-a1": {**ZONE_A, "keepalived_port": 443},
+    "watch-a1": {**ZONE_A, "keepalived_port": 443},
+    "edge-b1": {**ZONE_B, "keepalived_port": 80},
+}
+
+
+@pytest.fixture
+def options(edge: Edge, tmp_path: Path) -> Iterator[tuple[str, ...]]:
+    """Options of ansible-playbook that give the hosts the service keepalived."""
+    inventory = tmp_path / "keepalived.yml"
+    group = {"hosts": HOSTS, "vars": {"keepalived_path": "/-/ready"}}
+    inventory.write_text(yaml.safe_dump({"keepalived": group}), encoding="utf-8")
+    for host in HOSTS:
+        edge.lab.run(host, "systemd-run -q --unit=test-queue -p WorkingDirectory=/mnt python3 -m http.server 8200")
+    yield ("-i", str(inventory), "--limit", ",".join(HOSTS))
+    for host in HOSTS:
+        edge.lab.run(host, "systemctl stop test-queue; systemctl disable --now keepalived", check=False)
+
+
+def holders(edge: Edge, address: str) -> list[str]:
+    """Return the hosts that have an address."""
+    return [host for host in HOSTS if edge.lab.run(host, f"ip -4 -o address show to {address}")]
+
+
+def test_each_virtual_ip_has_its_own_election(edge: Edge, options: tuple[str, ...]) -> None:
+    good(edge.lab.play(ROOT / "playbooks/site.yml", *options, "--tags", "base,nginx,keepalived"))
+    eventually(lambda: [len(holders(edge, one)) for one in (WEB, QUEUE, OTHER)] == [1, 1, 1], 30, "one holder each")
+    with urllib.request.urlopen(f"https://{WEB}/-/ready", context=edge.trust, timeout=5) as answer:
+        assert answer.read() == b"ready\n"
+    good(edge.lab.play(ROOT / "playbooks/verify.yml", *options, "--tags", "keepalived"))
+
+    (first,) = holders(edge, QUEUE)
+    (second,) = {"edge-a1", "watch-a1"} - {first}
+    edge.lab.run(first, "systemctl stop test-queue")
+    eventually(lambda: holders(edge, QUEUE) == [second], 30, "the address has failed over")
+    assert (holders(edge, WEB), holders(edge, OTHER)) == (["edge-a1"], ["edge-b1"])

@@ -1,0 +1,70 @@
+# Copyright: (c) 2026, Holdfast contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Look up the virtual IPs of a host, and the hosts that share them."""
+
+from __future__ import annotations
+
+DOCUMENTATION = r"""
+name: vrrp_instances
+short_description: The virtual IPs of a host, with their peers and health checks
+version_added: 0.2.0
+author: [Holdfast founders (@holdfast)]
+description:
+  - Checks the variables of the role C(keepalived). Hosts that declare the same address are peers.
+  - Fails when two addresses have the same router id, or one address has two.
+options:
+  _terms:
+    description: A mapping of the role's variables on this host, without the prefix C(keepalived_).
+    type: list
+    elements: dict
+    required: true
+"""
+
+EXAMPLES = r"""
+- name: Show the peers of a virtual IP
+  ansible.builtin.debug:
+    msg: "{{ query('holdfast.platform.vrrp_instances', {'address': '10.0.0.10/24', 'router_id': 64, 'instances': {}}) }}"
+"""
+
+RETURN = r"""
+_raw:
+  description:
+    - One item for each virtual IP, with its settings and C(name), C(ip), C(source) (the host's own address), C(peers)
+      and C(priority).
+  type: list
+  elements: dict
+"""
+
+from typing import Any
+
+from ansible.errors import AnsibleError
+from ansible.plugins.lookup import LookupBase
+
+from ansible_collections.holdfast.platform.plugins.plugin_utils._edge import vrrp
+from ansible_collections.holdfast.platform.plugins.plugin_utils._services import catalogue
+from ansible_collections.holdfast.platform.plugins.plugin_utils._site.inventory import Inventory
+from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems import InvalidError
+
+
+class LookupModule(LookupBase):
+    """`query('holdfast.platform.vrrp_instances', {address: ..., ...})`."""
+
+    def run(self, terms: list[Any], variables: dict[str, Any] | None = None, **kwargs: Any) -> list[dict[str, Any]]:
+        """Return the instances of the current host."""
+        self.set_options(var_options=variables, direct=kwargs)
+        known, own = variables or {}, terms[0]
+        host = str(known["inventory_hostname"])
+        try:
+            inventory = Inventory(known, self._templar)
+            members = inventory.hosts("keepalived", catalogue.load(check=False))
+            settings: dict[str, Any] = {member["name"]: {} for member in members}
+            for key, default in vrrp.ELECTION.items():
+                values = inventory.settings(settings, f"keepalived_{key}")
+                # A value that is not from the inventory is the role's default or a play variable: all hosts have it.
+                fallback = default if host in values else own[key]
+                for name, of_host in settings.items():
+                    of_host[key] = values.get(name, fallback)
+            return vrrp.instances(host, members, settings | {host: own})
+        except InvalidError as error:
+            raise AnsibleError(str(error)) from error
