@@ -15,13 +15,14 @@ import threading
 import time
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, field
+from pathlib import Path
 from typing import Any
 
 import pytest
 
 from tests.asking import asked
 from tests.integration.conftest import ROOT, RunningLab
-from tests.runs import good
+from tests.runs import good, unchanged
 from tests.waiting import eventually
 
 PORTS = (8098, 8099)
@@ -33,7 +34,10 @@ class Server(http.server.BaseHTTPRequestHandler):
     def do_GET(self):
         asked = {name.lower(): value for name, value in self.headers.items()}
         body = json.dumps({"port": sys.argv[1], "path": self.path, **asked}).encode()
-        self.send_response(200)
+        if self.path == "/crash":
+            self.close_connection = True
+            return
+        self.send_response(503 if self.path == "/busy" else 200)
         self.send_header("Content-Length", str(len(body)))
         self.end_headers()
         self.wfile.write(body)
@@ -135,6 +139,32 @@ def gate(lab: RunningLab) -> Iterator[Gate]:
     finally:
         for host in hosts:
             lab.run(host, "systemctl stop 'test-80*'; rm -f /run/behind.py")
+
+
+DECK = """
+_format_version: "3.0"
+services:
+  - name: brought
+    url: http://127.0.0.1:8098
+    routes: [{hosts: [office.gate.internal], paths: [/brought], plugins: [{name: key-auth}]}]
+consumers:
+  - username: brought
+    keyauth_credentials:
+      - key: ${{ env "DECK_KEY" }}
+"""
+
+
+def deck_file_is_served(gate: Gate, directory: Path) -> None:
+    """Add a decK file and remove it again. Its route is never served without a key."""
+    (directory / "kong.yml").write_text(DECK, encoding="utf-8")
+    variables = {"kong_deck_files": [str(directory / "kong.yml")], "kong_deck_env": {"DECK_KEY": "Key-Of-The-File"}}
+    with asked(gate.hosts, lambda where: gate.office(where, "/brought").status) as found:
+        assert "Key-Of-The-File" not in good(gate.play("site", "--diff", "-e", json.dumps(variables)))
+        assert gate.office(gate.hosts[0], "/brought/x", "Key-Of-The-File").asked["path"] == "/x"
+        unchanged(gate.play("site", "-e", json.dumps(variables)))
+        good(gate.play("site"))
+    assert set(found) == {401}, found
+    assert gate.office(gate.hosts[0], "/brought/x", "Key-Of-The-File").status == 401
 
 
 def rotated(gate: Gate, *options: str) -> None:

@@ -19,6 +19,15 @@ options:
     type: list
     elements: dict
     required: true
+  deck:
+    description: decK files to add, as P(holdfast.platform.documents#lookup) returns them.
+    type: list
+    elements: dict
+    default: []
+  deck_env:
+    description: The values of the variables in those files, by name.
+    type: dict
+    default: {}
 """
 
 EXAMPLES = r"""
@@ -47,7 +56,7 @@ from typing import Any
 
 from ansible.plugins.lookup import LookupBase
 
-from ansible_collections.holdfast.platform.plugins.plugin_utils._edge import kong
+from ansible_collections.holdfast.platform.plugins.plugin_utils._edge import deck, kong
 from ansible_collections.holdfast.platform.plugins.plugin_utils._edge.behind import Known
 from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.store import reader
 from ansible_collections.holdfast.platform.plugins.plugin_utils._site.inventory import Inventory
@@ -63,6 +72,7 @@ class LookupModule(LookupBase):
         roots = str(given.pop("roots"))
         with reader(variables or {}, self._templar, self._loader) as read:
             entities = kong.configuration(given, Known.of(Inventory(variables or {}, self._templar)), read, roots)
+        entities = deck.merged(entities, self.get_option("deck"), self.get_option("deck_env"))
         return [
             {
                 "text": kong.text(entities),

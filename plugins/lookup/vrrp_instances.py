@@ -24,7 +24,9 @@ options:
 EXAMPLES = r"""
 - name: Show the peers of a virtual IP
   ansible.builtin.debug:
-    msg: "{{ query('holdfast.platform.vrrp_instances', {'address': '10.0.0.10/24', 'router_id': 64, 'instances': {}}) }}"
+    msg: "{{ query('holdfast.platform.vrrp_instances', settings) }}"
+  vars:
+    settings: {address: 10.0.0.10/24, router_id: 64, instances: {}}
 """
 
 RETURN = r"""

@@ -16,6 +16,8 @@ description:
     it as a whole or not at all, without a restart.
   - Where Kong has a database, one member is enough for all. Entities are compared one by one. What was declared before
     and is not any more is deleted; what people made by hand stays, and is named in a warning.
+  - An entity that is no longer declared stays, with a warning, while entities made by hand depend on it.
+  - A route is served only after its plugins are in effect, and is disabled before they are deleted.
   - Kong's Admin API lets in who shows a certificate of the site.
 attributes:
   check_mode:
@@ -103,6 +105,11 @@ others:
   type: list
   elements: str
   returned: with O(database=true)
+kept:
+  description: What is no longer declared, and stays because RV(others) depend on it.
+  type: list
+  elements: str
+  returned: with O(database=true)
 """
 
 import json
@@ -140,7 +147,7 @@ def judge(client: Client, text: bytes, role: str, *, database: bool) -> list[str
                 return reasons
         elif database:
             if steps := stored.plan(json.loads(text), api.held(client)).steps:
-                return [f"{other}: {', '.join(step.name for step in steps)}"]
+                return [f"{other}: {', '.join(dict.fromkeys(step.name for step in steps))}"]
         elif loaded.read(client) != loaded.sum_of(text):
             return [other]
         # A control plane asks no server, and knows of none.
@@ -186,8 +193,10 @@ def entities(module: AnsibleModule, client: Client) -> None:
             raise Failed(str(error)) from error
     if plan.others:
         module.warn(f"kong: nobody declares these, and they stay: {', '.join(plan.others)}")
+    if plan.kept:
+        module.warn(f"kong: no longer declared, but kept because undeclared entities need them: {', '.join(plan.kept)}")
     changed = bool(plan.steps) or (module.check_mode and given["changes"])
-    module.exit_json(changed=changed, steps=stored.told(plan.steps), others=plan.others)
+    module.exit_json(changed=changed, steps=stored.told(plan.steps), others=plan.others, kept=plan.kept)
 
 
 def main() -> None:

@@ -6,9 +6,11 @@
 from __future__ import annotations
 
 import json
+from pathlib import Path
 
-from molecule.kong.conftest import Gate, rotated
+from molecule.kong.conftest import Gate, deck_file_is_served, rotated
 from tests.asking import asked
+from tests.integration.conftest import ROOT
 from tests.runs import good, unchanged
 from tests.waiting import eventually
 
@@ -90,3 +92,36 @@ def test_a_member_that_has_nothing_loaded_does_not_count_as_ready(gate: Gate) ->
     assert verify.returncode != 0
     good(gate.play("site"))
     assert gate.office(host, "/", gate.key()).status == 200
+
+
+def test_a_bad_request_fails_alone(gate: Gate) -> None:
+    host, key = gate.hosts[0], gate.key()
+    for path, status in (("/busy", 503), ("/crash", 502)) * 5:
+        assert gate.office(host, path, key).status == status
+        assert gate.office(host, "/", key).status == 200
+
+
+def test_a_deck_file_is_served(gate: Gate, tmp_path: Path) -> None:
+    deck_file_is_served(gate, tmp_path)
+
+
+def test_kong_answers_at_a_virtual_ip(gate: Gate, tmp_path: Path) -> None:
+    """verify requests the status port there, and checks that the certificate has the address."""
+    host = gate.hosts[0]
+    address = gate.lab.address(host).rpartition(".")[0] + ".200"
+    variables = {
+        "kong_names": [address],
+        "keepalived_address": f"{address}/24",
+        "keepalived_port": 8100,
+        "keepalived_path": "/status/ready",
+        "keepalived_ca": "/etc/holdfast/ca.crt",
+    }
+    (tmp_path / "vip.json").write_text(json.dumps({"keepalived": {"hosts": {host: variables}}}), encoding="utf-8")
+    options = ("-i", str(tmp_path / "vip.json"), "--limit", host, "--tags", "kong,keepalived")
+    try:
+        good(gate.lab.play(ROOT / "playbooks/site.yml", *options))
+        eventually(lambda: gate.lab.run(host, f": </dev/tcp/{address}/8443 && echo open"), 30, "the proxy listens")
+        good(gate.lab.play(ROOT / "playbooks/verify.yml", *options))
+    finally:
+        gate.lab.run(host, "systemctl disable --now keepalived", check=False)
+        good(gate.play("site"))

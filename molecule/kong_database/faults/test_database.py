@@ -7,9 +7,11 @@ from __future__ import annotations
 
 import json
 import time
+from pathlib import Path
 
 import pytest
 
+from molecule.kong.conftest import deck_file_is_served
 from molecule.kong_database.conftest import Database, Gate, run
 from tests.asking import asked
 from tests.integration import newer_packages
@@ -143,6 +145,21 @@ def test_what_people_made_stays_and_what_they_changed_is_put_right(gate: Gate) -
     gate.admin(host, f"/plugins/{plugin['id']}", method="DELETE")
     eventually(lambda: gate.office(host, "/", key).status == 200, 10, "the office answers")
     unchanged(run(gate, "site"))
+
+
+def test_a_new_route_is_never_served_without_its_plugin(gate: Gate, tmp_path: Path) -> None:
+    deck_file_is_served(gate, tmp_path)
+
+
+def test_a_removed_consumer_keeps_the_keys_that_others_made(gate: Gate) -> None:
+    host = gate.hosts[0]
+    gate.admin(host, "/consumers/phone/key-auth", {"key": "made-by-a-program"})
+    done = run(gate, "site", "-e", json.dumps({"kong_consumers": {"office": {"key": "kong/office"}}}))
+    assert "need them: consumer phone" in good(done) + done.stderr
+    assert gate.office(host, "/", "made-by-a-program").status == 200
+    assert gate.office(host, "/", gate.key("phone")).status == 401
+    gate.admin(host, "/consumers/phone/key-auth/made-by-a-program", method="DELETE")
+    good(run(gate, "site"))
 
 
 def test_what_kong_refuses_is_not_used(gate: Gate) -> None:

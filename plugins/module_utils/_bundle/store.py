@@ -132,7 +132,13 @@ class Store:
         ours = [*record["files"], *record["directories"]]
         # Directories that are not needed any more go once they are empty.
         idle = [path for path in standing["made"] if not any(f"{one}/".startswith(f"{path}/") for one in ours)]
-        state = ["current", "journal.json", "pending.json", "deferred.json", f"generations/{standing['generation']}.json"]
+        state = [
+            "current",
+            "journal.json",
+            "pending.json",
+            "deferred.json",
+            f"generations/{standing['generation']}.json",
+        ]
         return [*ours, *(f"{path}/" for path in idle), *(str(self.directory / name) for name in state)]
 
     # -- generations -------------------------------------------------------------------------------------------------

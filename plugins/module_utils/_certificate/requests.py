@@ -104,9 +104,8 @@ def converge(task: Task, *, check: bool) -> dict[str, Any]:
             _make_directory(task.directory)
     report: dict[str, Any] = {}
     with _alone(task.directory, check):
-        if not check:
-            task, deferred = _defer(task)
-            paths += deferred
+        task, deferred = (task, []) if check else _defer(task)
+        paths += deferred
         if task.due and not check:
             _note_effects(task)
         if task.authority is not None:

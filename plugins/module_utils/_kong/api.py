@@ -104,9 +104,11 @@ def _all(client: Client, path: str) -> list[dict[str, Any]]:
     return entities
 
 
-def take(client: Client, steps: Iterable[Step]) -> None:
+def take(client: Client, steps: Iterable[Step], clock: Clock = REAL) -> None:
     """Carry steps out. Raises AbsentError or FailedError, which names the entity."""
     for step in steps:
+        if step.wait:
+            clock.sleep(HEARD)
         try:
             client.request(client.urls[0], step.path, method=step.method, body=step.body)
         except FailedError as error:
@@ -123,7 +125,7 @@ def bring(client: Client, text: bytes, seconds: float, clock: Clock = REAL) -> P
         try:
             made = plan(document, held(client))
             first = first or made
-            take(client, made.steps)
+            take(client, made.steps, clock)
             written = {step.kind for step in made.steps if step.body is not None}
             take(client, marks(made, held(client, written)) if written else ())
         except (AbsentError, FailedError) as error:

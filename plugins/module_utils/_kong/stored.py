@@ -5,6 +5,9 @@
 
 An entity that was declared bears a tag, the sum of what was declared and of what Kong made of it, defaults included. So
 a change of either is found, whoever made it, and what people made beside it is told apart. Nothing here talks.
+
+Kong serves each write by itself, and rebuilds its router and its plugins on separate timers. So the order of the steps
+keeps a route from being served without its plugins, also when a run is interrupted after any of them.
 """
 
 from __future__ import annotations
@@ -13,7 +16,7 @@ import hashlib
 import json
 import uuid
 from collections.abc import Iterable, Iterator, Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import Any
 
 #: What the tag begins with, and what it is until the sum is known.
@@ -55,6 +58,7 @@ KINDS = {
     "basicauth_credentials": Kind("basic-auths", "basic-auth login", ("username",)),
     "hmacauth_credentials": Kind("hmac-auths", "hmac-auth login", ("username",)),
     "jwt_secrets": Kind("jwts", "jwt login", ("key",)),
+    "oauth2_credentials": Kind("oauth2", "oauth2 client", ("client_id",)),
     "plugins": Kind("plugins", "plugin", ("name", "service", "route", "consumer")),
 }
 #: Entities that others can belong to, by what these call them.
@@ -64,7 +68,11 @@ _OF = {kind: field for field, kind in PARENTS.items()}
 
 @dataclass(frozen=True)
 class Step:
-    """A request to the Admin API: PUT, POST or DELETE. name: for people, without credentials."""
+    """A request to the Admin API: PUT, POST or DELETE. name: for people, without credentials.
+
+    wait: whether all members must have the earlier steps in effect before this one is sent.
+    disables: whether it writes a route that serves nothing.
+    """
 
     method: str
     kind: str
@@ -72,6 +80,8 @@ class Step:
     name: str
     path: str
     body: Entity | None = None
+    wait: bool = False
+    disables: bool = False
 
 
 @dataclass(frozen=True)
@@ -79,11 +89,13 @@ class Plan:
     """What to do, in its order, and what people made by hand, which stays.
 
     wanted: what is declared, by kind and identity.
+    kept: what is no longer declared, but stays for the sake of `others`.
     """
 
     steps: Sequence[Step]
     others: Sequence[str]
     wanted: Mapping[tuple[str, str], Entity]
+    kept: Sequence[str] = ()
 
 
 def flat(document: Mapping[str, Any]) -> dict[str, list[dict[str, Any]]]:
@@ -129,17 +141,91 @@ def plan(document: Mapping[str, Any], held: Mapping[str, Sequence[Entity]]) -> P
             if there is None or mark(body, there) not in (there.get("tags") or ()):
                 method = "PUT" if there or kind != "targets" else "POST"
                 steps.append(_step(method, kind, body, names, {**body, "tags": [*_own(body), UNFINISHED]}))
-    gone, others = list[Step](), list[str]()
-    for kind in KINDS:
-        for one in held.get(kind, ()):
-            if (kind, one["id"]) in wanted:
-                continue
-            if any(tag.startswith(MARK) for tag in one.get("tags") or ()):
-                gone.append(_step("DELETE", kind, one, names))
-            else:
-                others.append(_name(kind, one, names))
+    undeclared = [(kind, one) for kind in KINDS for one in held.get(kind, ()) if (kind, one["id"]) not in wanted]
+    obsolete = [(kind, one) for kind, one in undeclared if _is_ours(one)]
+    others = [(kind, one) for kind, one in undeclared if not _is_ours(one)]
+    needed = _needed(obsolete, others)
+    gone = [_step("DELETE", kind, one, names) for kind, one in reversed(obsolete) if one["id"] not in needed]
+    # A plugin needs its route to exist, and a deleted route takes its plugins along.
+    existing = {one["id"] for one in held.get("routes", ())}
+    with_plugins = {_parent(one, "route") for (kind, _), one in wanted.items() if kind == "plugins"}
+    new = [one for (kind, key), one in wanted.items() if kind == "routes" and key in with_plugins - existing]
+    old = [one for kind, one in obsolete if kind == "routes" and one.get("service")]
+    return Plan(
+        _ordered(steps, [_disable(one, names) for one in new], [_disable(one, names) for one in old], gone),
+        [_name(kind, one, names) for kind, one in others],
+        wanted,
+        [_name(kind, one, names) for kind, one in obsolete if one["id"] in needed],
+    )
+
+
+def _ordered(writes: Sequence[Step], new: Sequence[Step], old: Sequence[Step], gone: Sequence[Step]) -> list[Step]:
+    """Put the steps into three phases: all but routes, then routes, then deletions.
+
+    new, old: the steps that create routes disabled, and that disable those which are removed.
+    """
+    first = [step for step in writes if step.kind not in ("routes", "plugins")]
+    first += [*new, *(step for step in writes if step.kind == "plugins")]
+    routes = [*(step for step in writes if step.kind == "routes"), *old]
+    deletions = list(gone)
+    if routes and any(step.kind == "plugins" for step in first):
+        routes[0] = replace(routes[0], wait=True)
+    if any(step.kind in ("plugins", "routes") for step in deletions):
+        deletions[0] = replace(deletions[0], wait=True)
     # Stable: all else keeps its order.
-    return Plan(sorted([*steps, *reversed(gone)], key=lambda step: step.name.endswith(LAST)), others, wanted)
+    last = [step for step in (*first, *deletions) if step.name.endswith(LAST)]
+    return [step for step in (*first, *routes, *deletions) if step not in last] + last
+
+
+def _disable(route: Entity, names: Mapping[str, str]) -> Step:
+    """Return the step that leaves a route without a service, and with a match that no real request has.
+
+    Routes have no `enabled`. The protocols stay, because Kong compares them with those of the route's plugins.
+    """
+    protocols, nowhere = route.get("protocols") or ["http", "https"], [f"{route['id']}.invalid"]
+    if protocols[0] in ("tcp", "tls", "udp"):
+        match: dict[str, Any] = {"destinations": [{"ip": "192.0.2.0", "port": 1}]}
+    else:
+        match = {"snis" if protocols[0] == "tls_passthrough" else "hosts": nowhere}
+    body = {"id": route["id"], "name": route.get("name"), "service": None, "protocols": protocols, **match}
+    step = _step("PUT", "routes", route, names, {**body, "strip_path": False, "tags": [*_own(route), UNFINISHED]})
+    return replace(step, disables=True)
+
+
+def _needed(obsolete: Sequence[tuple[str, Entity]], others: Sequence[tuple[str, Entity]]) -> set[str]:
+    """Return the identities of the obsolete entities that stay because entities of others depend on them.
+
+    Kong deletes a consumer's credentials and an entity's plugins with it. A service or consumer that stays keeps
+    its plugins and groups, or it would be unprotected. A route that stays is disabled, and needs nothing.
+    """
+    needed = set[str]()
+    staying = [one for _, one in others]
+    while staying:
+        ids, hosts = {one["id"] for one in staying}, {one.get("host") for one in staying}
+        used = {_parent(one, field) for one in staying for field in (*PARENTS, "certificate", "client_certificate")}
+        used |= {identity for one in staying for identity in one.get("ca_certificates") or ()}
+        found = [
+            (kind, one)
+            for kind, one in obsolete
+            if one["id"] not in needed
+            and (
+                one["id"] in used
+                or (kind == "upstreams" and one["name"] in hosts)
+                or (kind in ("plugins", "acls", "targets") and any(_parent(one, field) in ids for field in PARENTS))
+            )
+        ]
+        needed |= {one["id"] for _, one in found}
+        staying = [one for kind, one in found if kind != "routes"]
+    return needed
+
+
+def _parent(entity: Entity, field: str) -> str:
+    """Return the identity of the entity that a field refers to; empty if it refers to none."""
+    return str(entity[field]["id"]) if isinstance(entity.get(field), Mapping) else ""
+
+
+def _is_ours(entity: Entity) -> bool:
+    return any(tag.startswith(MARK) for tag in entity.get("tags") or ())
 
 
 def _resolved(given: Entity, identities: Mapping[tuple[str, str], str], taken: Mapping[str, str]) -> dict[str, Any]:
@@ -155,7 +241,7 @@ def _resolved(given: Entity, identities: Mapping[tuple[str, str], str], taken: M
 
 def marks(made: Plan, held: Mapping[str, Sequence[Entity]]) -> Iterator[Step]:
     """Return what marks the entities that a plan wrote, once Kong has them."""
-    written = {(step.kind, step.identity) for step in made.steps if step.body is not None}
+    written = {(step.kind, step.identity) for step in made.steps if step.body is not None and not step.disables}
     for kind in KINDS:
         for one in held.get(kind, ()):
             if (kind, one["id"]) in written:
@@ -206,4 +292,4 @@ def _name(kind: str, entity: Entity, names: Mapping[str, str]) -> str:
 def told(steps: Iterable[Step]) -> list[str]:
     """Return what a run says of its steps."""
     verbs = {"PUT": "write", "POST": "write", "DELETE": "delete"}
-    return [f"{verbs[step.method]} {step.name}" for step in steps]
+    return [f"{'disable' if step.disables else verbs[step.method]} {step.name}" for step in steps]

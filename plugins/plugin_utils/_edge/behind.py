@@ -49,7 +49,9 @@ def networks(given: Any, key: str) -> list[str]:
     :raises InvalidError: an item is none of these.
     """
     try:
-        return site_networks.merged(one for item in listed(given) for one in site_networks.parse(item, key, strict=False))
+        return site_networks.merged(
+            one for item in listed(given) for one in site_networks.parse(item, key, strict=False)
+        )
     except UnfitError as error:
         raise refused(*error.args) from None
 

@@ -16,8 +16,9 @@ from typing import Any
 
 from ansible.utils.vars import merge_hash
 
-from ansible_collections.holdfast.platform.plugins.plugin_utils._edge import behind
+from ansible_collections.holdfast.platform.plugins.plugin_utils._edge import behind, hidden
 from ansible_collections.holdfast.platform.plugins.plugin_utils._edge.behind import Known
+from ansible_collections.holdfast.platform.plugins.plugin_utils._edge.hidden import Hidden
 from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets import rotation, users
 from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.model import Secret
 from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems import InvalidError, structure
@@ -34,14 +35,8 @@ PAIRS = {
     "jwt": ("jwt_secrets", "key", "secret"),
 }
 _CERTIFICATE = re.compile(r"-----BEGIN CERTIFICATE-----.+?-----END CERTIFICATE-----", re.DOTALL)
-#: What a plugin's setting may be called that holds a credential, and what none looks like elsewhere.
-_SECRETIVE, _WORD = re.compile("auth|cred|key|pass|secret|token"), re.compile("[a-z_-]+")
-
-
-class Hidden(str):
-    """A text that nobody is shown."""
-
-    __slots__ = ()
+#: Keys of a Kong service that follow from its name and from `service` or `to`.
+_DERIVED = ("name", "host", "protocol", "url")
 
 
 def configuration(
@@ -54,12 +49,16 @@ def configuration(
 
     :raises InvalidError: with what is wrong.
     """
+    given = _string_keys(given)
     if problems := structure(given, "kong", "kong"):
         raise InvalidError(problems)
     authorities = [{"id": _identity(text), "cert": f"{text}\n"} for text in _CERTIFICATE.findall(roots)]
     trust = {"tls_verify": True, "tls_verify_depth": 3, "ca_certificates": [one["id"] for one in authorities]}
     services, upstreams = [], []
     for name, one in sorted(given["kong_services"].items()):
+        for key in sorted(one.keys() & set(_DERIVED)):
+            fix = "remove it: it follows from the service's name, and from `service` or `to`"
+            raise behind.refused(f"kong_services.{name}.{key}", None, "the role sets this itself", fix)
         upstream, server = _upstream(name, one, known)
         upstreams.append(upstream)
         routes = one.get("routes") or {name: {"hosts": [f"{name}.{known.domain}" if known.domain else name]}}
@@ -95,6 +94,16 @@ def configuration(
     }
 
 
+def _string_keys(value: Any) -> Any:
+    """Return a value in which keys that YAML read as numbers, such as a consumer 1001, are strings."""
+    if not isinstance(value, Mapping):
+        return value
+    return {
+        str(key) if isinstance(key, int) and not isinstance(key, bool) else key: _string_keys(one)
+        for key, one in value.items()
+    }
+
+
 def _identity(name: str) -> str:
     """Return what Kong calls a certificate by, the same in each run."""
     return str(uuid.uuid5(uuid.NAMESPACE_OID, name))
@@ -103,17 +112,7 @@ def _identity(name: str) -> str:
 def _plugins(given: Mapping[str, Any]) -> dict[str, Any]:
     """Return what an entity has of plugins. Texts in their settings are hidden, but for words such as `local`."""
     plugins = given.get("plugins") or {}
-    return {"plugins": [{"name": name, "config": _hide(config)} for name, config in sorted(plugins.items())]}
-
-
-def _hide(value: Any, key: str = "") -> Any:
-    if isinstance(value, Mapping):
-        return {name: _hide(one, str(name)) for name, one in value.items()}
-    if isinstance(value, (list, tuple)):
-        return [_hide(one, key) for one in value]
-    if not isinstance(value, str) or (_WORD.fullmatch(value) and not _SECRETIVE.search(key)):
-        return value
-    return Hidden(value)
+    return {"plugins": [{"name": name, "config": hidden.settings(config)} for name, config in sorted(plugins.items())]}
 
 
 def _upstream(name: str, given: Mapping[str, Any], known: Known) -> tuple[dict[str, Any], dict[str, Any]]:
@@ -138,11 +137,11 @@ def _upstream(name: str, given: Mapping[str, Any], known: Known) -> tuple[dict[s
 def _health(server: Mapping[str, Any], path: str) -> dict[str, Any]:
     """Return how Kong finds out whether a target serves.
 
-    One that does not answer a request, or a question, gets no more requests until it answers a question. Kong takes
+    Only probes decide that. Passive checks are off, because one bad request, retried on every target, would mark them
+    all as failed. Until the next probe, a request to a dead target is retried on another one. Kong takes
     checks of the type `tcp` for upstreams of HTTP, and makes none. So a server without a path of its own is asked
     for `/`, and whatever it says there means that it serves.
     """
-    lost = {"tcp_failures": 1, "timeouts": 1}
     tls = {"https_sni": server["server_name"], "https_verify_certificate": True} if server["server_name"] else {}
     return {
         "active": {
@@ -150,10 +149,10 @@ def _health(server: Mapping[str, Any], path: str) -> dict[str, Any]:
             "http_path": path or "/",
             "timeout": PATIENCE,
             "healthy": {"interval": INTERVAL, "successes": 1, "http_statuses": SERVES if path else ANSWERS},
-            "unhealthy": {"interval": INTERVAL, **lost, "http_failures": 2 if path else 0},
+            "unhealthy": {"interval": INTERVAL, "tcp_failures": 1, "timeouts": 1, "http_failures": 2 if path else 0},
             **tls,
         },
-        "passive": {"type": server["scheme"], "unhealthy": {**lost, "http_failures": 0}},
+        "passive": {"type": server["scheme"], "unhealthy": {"tcp_failures": 0, "timeouts": 0, "http_failures": 0}},
     }
 
 
@@ -161,16 +160,22 @@ def _consumer(name: str, given: Mapping[str, Any], read: Callable[[str], Secret]
     """Return a consumer with all credentials that count now: two of each in the middle of a rotation."""
     where = f"kong_consumers.{name}"
     made = {key: value for key, value in given.items() if key not in ("key", "groups", "plugins", *PAIRS)}
-    made |= {"username": name, "acls": [{"group": group} for group in given.get("groups", ())], **_plugins(given)}
+    for kind in sorted(made.keys() & hidden.SECRETS.keys()):
+        if not isinstance(made[kind], list) or not all(isinstance(one, Mapping) for one in made[kind]):
+            raise behind.refused(f"{where}.{kind}", None, "must be a list of mappings", "write it as Kong does")
+        made[kind] = [hidden.fields(kind, one) for one in made[kind]]
+    acls = {group: {"group": group} for group in given.get("groups", ())}
+    acls |= {one["group"]: dict(one) for one in given.get("acls", ())}
+    made |= {"username": name, "acls": list(acls.values()), **_plugins(given)}
     if "key" in given:
         values = rotation.passwords(read(given["key"]))
-        made["keyauth_credentials"] = [{"key": Hidden(value)} for value in values]
+        made.setdefault("keyauth_credentials", []).extend({"key": Hidden(value)} for value in values)
     for kind, (credentials, user, password) in PAIRS.items():
         if kind in given:
             accounts = users.accounts(where, "Kong", {}, given[kind], read(given[kind]))
-            made[credentials] = [
+            made.setdefault(credentials, []).extend(
                 {user: one["name"], password: Hidden(one["password"])} for one in accounts if "password" in one
-            ]
+            )
     return made
 
 
@@ -179,7 +184,7 @@ def _distinct(consumers: Iterable[Mapping[str, Any]]) -> None:
     taken: dict[str, str] = {}
     for one in consumers:
         for credential in one.get("keyauth_credentials", ()):
-            other = taken.setdefault(credential["key"], one["username"])
+            other = taken.setdefault(credential.get("key") or one["username"], one["username"])
             if other != one["username"]:
                 where = f"kong_consumers.{one['username']}.key"
                 raise behind.refused(where, None, f"{other} has it, too", "give each a secret of its own")
@@ -188,7 +193,8 @@ def _distinct(consumers: Iterable[Mapping[str, Any]]) -> None:
 def names(entities: Mapping[str, Any]) -> list[str]:
     """Return the names that clients ask for, and for which the site brings no certificate of its own."""
     own = {sni["name"] for sni in entities["snis"]}
-    asked = {host for one in entities["services"] for route in one["routes"] for host in route.get("hosts") or ()}
+    routes = [*entities.get("routes", ()), *(route for one in entities["services"] for route in one.get("routes", ()))]
+    asked = {host for route in routes for host in route.get("hosts") or ()}
     return sorted(host for host in asked - own if re.fullmatch(r"(\*\.)?[A-Za-z0-9]([A-Za-z0-9.-]*[A-Za-z0-9])?", host))
 
 
@@ -197,19 +203,19 @@ def text(entities: Mapping[str, Any]) -> str:
 
     What is masked in the messages of a program that quotes the file are its lines.
     """
-    hidden: list[str] = []
+    secrets: list[str] = []
     mark = uuid.uuid5(uuid.NAMESPACE_OID, "hidden").hex
 
     def marked(value: Any) -> Any:
         if isinstance(value, Hidden):
-            hidden.append(value)
-            return f"{mark}{len(hidden) - 1}{mark}"
+            secrets.append(value)
+            return f"{mark}{len(secrets) - 1}{mark}"
         if isinstance(value, Mapping):
             return {str(key): marked(one) for key, one in sorted(value.items())}
         return [marked(one) for one in value] if isinstance(value, list) else value
 
     whole = json.dumps(marked({"_format_version": "3.0", "_transform": True, **entities}), separators=(",", ":"))
-    return re.sub(rf'"{mark}(\d+){mark}"', lambda found: f"\n{json.dumps(hidden[int(found[1])])}\n", whole) + "\n"
+    return re.sub(rf'"{mark}(\d+){mark}"', lambda found: f"\n{json.dumps(secrets[int(found[1])])}\n", whole) + "\n"
 
 
 def shown(entities: Mapping[str, Any]) -> str:

@@ -27,6 +27,25 @@ argument_specs:
         description: Plugins that concern every request, with their settings.
         type: dict
         default: {}
+      kong_deck_files:
+        description: 'decK files whose entities are served too: paths or glob patterns, relative to the inventory.'
+        type: list
+        elements: str
+        default: []
+      kong_deck_env:
+        description: Values of the environment variables that the decK files refer to, by name, such as DECK_OFFICE_KEY.
+        type: dict
+        default: {}
+      kong_trusted_ips:
+        description: Addresses and networks of proxies in front of Kong. Their X-Real-IP and X-Forwarded-* headers are trusted.
+        type: list
+        elements: str
+        default: []
+      kong_admin_remote:
+        description: Whether the Admin API also listens on the host's address. Clients need a certificate from the site's
+          CA and a firewall rule.
+        type: bool
+        default: false
       kong_settings:
         description: Other settings of kong.conf, by name. What the role stands on is refused.
         type: dict

@@ -6,7 +6,7 @@ after: [base, kong_database]
 ports:
   https: {number: 8443}
   status: {number: 8100}
-  admin: {number: 8444, closed: true}          # on this host alone
+  admin: {number: 8444, closed: true}          # on this host alone, unless kong_admin_remote is set
   cluster: {number: 8005, closed: true}        # where those that lead tell the others what to serve
   control: {number: 8006, closed: true}        # on this host alone, the way there
 flows:

@@ -37,13 +37,15 @@
   register: __kong_schema
   when: __kong_first
 
-- name: Run it
+- name: Start, reload or restart Kong
   holdfast.platform.member:
     service: kong
     units: "{{ ([__kong_way] if __kong_led else []) + [__kong_unit] }}"
     effects: "{{ __kong_bundle.effects }}"
     bundles: [kong]
     ready: {url: "{{ __kong_ready }}", ca: "{{ __kong_pki }}/ca.crt"}
+  # Running members restart one at a time. New ones start together: data planes wait for their control planes.
+  throttle: "{{ 1 if __kong_bundle.generation | default(0) > 1 and __kong_bundle.effects[__kong_unit] | default('') == 'restart' else 0 }}"
 
 - name: Finish what a newer version has begun in the database
   ansible.builtin.include_tasks: main/finish.yml

@@ -4,6 +4,9 @@ __kong_pki: /etc/holdfast/pki/kong
 __kong_directory: /etc/kong/declared
 __kong_declared: "{{ __kong_directory }}/kong.json"
 __kong_address: "{{ (lookup('holdfast.platform.hosts', 'kong') | selectattr('name', 'equalto', inventory_hostname) | first).address }}"
+# A virtual IP comes and goes, so only the wildcard address covers it.
+__kong_has_vip: "{{ 'keepalived' in group_names }}"
+__kong_listen: "{{ '0.0.0.0' if __kong_has_vip else __kong_address }}"
 __kong_ready: "https://{{ __kong_address }}:{{ lookup('holdfast.platform.port', 'kong', 'status') }}/status/ready"
 
 # Whether this host's Kong keeps what it serves in the site's PostgreSQL.
@@ -22,7 +25,8 @@ __kong_first: "{{ __kong_stored and inventory_hostname == __kong_teller }}"
 __kong_entities: >-
   {{ lookup('holdfast.platform.kong_entities', {'kong_services': kong_services, 'kong_consumers': kong_consumers,
      'kong_certificates': kong_certificates, 'kong_plugins': __kong_metrics | combine(kong_plugins, recursive=true),
-     'roots': lookup('holdfast.platform.trusted_roots')}) }}
+     'roots': lookup('holdfast.platform.trusted_roots')},
+     deck=query('holdfast.platform.documents', kong_deck_files | holdfast.platform.listed, variable='kong_deck_files'), deck_env=kong_deck_env) }}
 
 # What the figures of requests and servers come from.
 __kong_metrics: {prometheus: {status_code_metrics: true, latency_metrics: true, upstream_health_metrics: true}}
@@ -34,6 +38,7 @@ __kong_certificates:
 __kong_files: >-
   {%- set entities = __kong_entities -%}
   {{ {'/etc/kong/kong.conf': {'mode': '0600', 'effect': 'reload'},
+      '/etc/kong/wildcard': {'effect': 'restart', 'when': __kong_has_vip},
       '/etc/kong/serves.conf': {'effect': 'reload', 'when': __kong_stored},
       '/etc/kong/control.cfg': {'unit': __kong_way, 'effect': 'reload', 'when': __kong_led},
       '/etc/systemd/system/holdfast-kong-control.service': {'unit': __kong_way, 'effect': 'restart', 'when': __kong_led},
@@ -41,12 +46,13 @@ __kong_files: >-
       __kong_declared: {'mode': '0600', 'content': entities.text},
       '/etc/kong/declared.shown.json': {'content': entities.shown}} }}
 
+__kong_admin_port: "{{ lookup('holdfast.platform.port', 'kong', 'admin') }}"
 # How this host's Kong is asked, and told.
 __kong_admin:
   database: "{{ __kong_stored }}"
   role: "{{ __kong_role }}"
   path: "{{ __kong_declared }}"
-  url: "{{ __kong_ready | dirname | dirname if __kong_led else 'https://127.0.0.1:' ~ lookup('holdfast.platform.port', 'kong', 'admin') }}"
+  url: "{{ __kong_ready | dirname | dirname if __kong_led else 'https://127.0.0.1:' ~ __kong_admin_port }}"
   ca: "{{ __kong_pki }}/ca.crt"
   certificate: "{{ __kong_pki }}/kong.crt"
   key: "{{ __kong_pki }}/kong.key"
@@ -66,14 +72,16 @@ __kong_free:
     "path":"$uri","status":$status,"bytes":$body_bytes_sent,"seconds":$request_time,"upstream":"$upstream_addr",
     "upstream_status":"$upstream_status","upstream_seconds":"$upstream_response_time"}'
   proxy_access_log: logs/access.log holdfast
-  # A server that is not ready yet may say so to whoever asks it first.
-  nginx_proxy_proxy_next_upstream: error timeout http_502 http_503
+  trusted_ips: "{{ kong_trusted_ips | holdfast.platform.listed }}"
+  # Not after a 502 or 503: Kong would count the response as a failed connection.
+  nginx_proxy_proxy_next_upstream: error timeout
 __kong_fixed:
   anonymous_reports: "off"
-  proxy_listen: "{{ __kong_address }}:{{ lookup('holdfast.platform.port', 'kong', 'https') }} ssl http2 reuseport backlog=16384"
-  status_listen: "{{ __kong_address }}:{{ lookup('holdfast.platform.port', 'kong', 'status') }} ssl"
+  proxy_listen: "{{ __kong_listen }}:{{ lookup('holdfast.platform.port', 'kong', 'https') }} ssl http2 reuseport backlog=16384"
+  status_listen: "{{ __kong_listen }}:{{ lookup('holdfast.platform.port', 'kong', 'status') }} ssl"
   # Whoever gets in there reads all credentials: it takes a certificate of the site, whose keys only services have.
-  admin_listen: "127.0.0.1:{{ lookup('holdfast.platform.port', 'kong', 'admin') }} ssl"
+  admin_listen: >-
+    127.0.0.1:{{ __kong_admin_port }} ssl{{ ', ' ~ __kong_address ~ ':' ~ __kong_admin_port ~ ' ssl' if kong_admin_remote | bool else '' }}
   nginx_admin_ssl_verify_client: "on"
   nginx_admin_ssl_verify_depth: "3"
   nginx_admin_ssl_client_certificate: "{{ __kong_pki }}/ca.crt"

@@ -205,7 +205,9 @@ def test_new_names_are_installed_by_the_bundle(tmp_path: Path, bundles: Path, *,
     if reverted:
         assert not call(directory, **given)["changed"]
     manifest = {"files": {}, "directories": {}, "validate": [], "keep": 5}
-    result = engine.run({"op": "apply", "name": "etcd", "manifest": manifest}, {}, check=False, diff=False, root=bundles)
+    result = engine.run(
+        {"op": "apply", "name": "etcd", "manifest": manifest}, {}, check=False, diff=False, root=bundles
+    )
     assert (directory / "etcd.crt").read_text() == (CHAIN if reverted else renamed)
     assert files(directory) == {"ca.crt": "0o644", "etcd.crt": "0o644", "etcd.key": "0o600"}
     assert result["effects"] == bundle_store.read_pending("etcd", bundles)

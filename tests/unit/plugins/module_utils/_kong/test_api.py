@@ -84,3 +84,10 @@ def test_what_is_refused_is_told_at_once_and_without_credentials() -> None:
 
 def test_a_kind_that_this_kong_does_not_know_is_empty() -> None:
     assert api.held(Kong(lacks="jwts"))["jwt_secrets"] == []
+
+
+def test_members_get_time_to_load_a_plugin_before_its_route() -> None:
+    service = {"name": "shop", "routes": [{"name": "shop"}], "plugins": [{"name": "key-auth"}]}
+    steps, seconds = bring(Kong(), json.dumps({"services": [service]}).encode())
+    assert steps[1:] == ["write plugin key-auth of service shop", "write route shop of service shop"]
+    assert seconds == 2 * api.HEARD

@@ -92,7 +92,7 @@ def test_what_is_declared_comes_in_the_order_in_which_it_is_needed() -> None:
     known = set[str]()
     for step in plan.steps:
         assert step.body is not None
-        owners = [step.body[field]["id"] for field in stored.PARENTS if field in step.body]
+        owners = [step.body[field]["id"] for field in stored.PARENTS if step.body.get(field)]
         assert known.issuperset(owners)
         known.add(step.identity)
 
@@ -136,6 +136,7 @@ def test_what_is_not_declared_any_more_goes_and_the_rest_stays(kong: Kong) -> No
     kong.held["routes"].append({"id": "its-route", "name": "mine", "service": {"id": "by-hand"}, "tags": ["x"]})
     plan = kong.bring({**DECLARED, "services": [], "consumers": []})
     assert names(plan) == [
+        "disable route shop of service shop",
         "delete plugin key-auth of service shop",
         "delete plugin cors of route shop",
         "delete key of consumer office",
@@ -172,3 +173,74 @@ def test_tags_of_the_site_stay_beside_the_mark() -> None:
     kong.bring(declared)
     assert kong.held["services"][0]["tags"][0] == "team-a"
     assert kong.bring(declared).steps == []
+
+
+def protected(where: str, route: str = "orders") -> dict[str, Any]:
+    """Return a configuration with one route, and key-auth on the route, its service or globally."""
+    auth = {place: [{"name": "key-auth"}] if place == where else [] for place in ("route", "service", "global")}
+    routes = [{"name": route, "paths": ["/"], "plugins": auth["route"]}]
+    service = {"name": "orders", "host": "orders", "routes": routes, "plugins": auth["service"]}
+    return {"services": [service], "plugins": auth["global"]}
+
+
+def exposed(routes: list[dict[str, Any]], plugins: list[dict[str, Any]]) -> list[str]:
+    """Return the routes that lead to a service without any plugin."""
+    scopes = [(one.get("route") or one.get("service") or {}).get("id") for one in plugins]
+    served = [one for one in routes if one.get("service")]
+    return [one["name"] for one in served if not {None, one["id"], one["service"]["id"]}.intersection(scopes)]
+
+
+STATES = [{}, protected("route"), protected("route", "renamed"), protected("service"), protected("global")]
+
+
+@pytest.mark.parametrize("before", STATES)
+@pytest.mark.parametrize("after", STATES)
+def test_a_route_is_never_served_without_its_plugin(before: dict[str, Any], after: dict[str, Any]) -> None:
+    """Between two waits, a member may combine the routes of one moment with the plugins of another."""
+    kong = Kong()
+    kong.bring(before)
+    moments = [copy.deepcopy(kong.held)]
+    for step in stored.plan(after, kong.held).steps:
+        moments = moments[-1:] if step.wait else moments
+        kong.take([step])
+        moments.append(copy.deepcopy(kong.held))
+        assert not any(exposed(one["routes"], other["plugins"]) for one in moments for other in moments), step.name
+        interrupted = copy.deepcopy(kong)
+        interrupted.bring(after)
+        assert interrupted.bring(after).steps == []
+        assert [bool(one["service"]) for one in interrupted.held["routes"]] == [True] * bool(after)
+
+
+@pytest.mark.parametrize(
+    ("kind", "entity", "parent", "kept"),
+    [
+        ("keyauth_credentials", {"key": "k"}, "consumer", ["consumer office", "group staff of consumer office"]),
+        ("oauth2_credentials", {"client_id": "c"}, "consumer", ["consumer office", "group staff of consumer office"]),
+        ("plugins", {"name": "acl"}, "route", ["route shop of service shop"]),
+        ("targets", {"target": "x:1"}, "upstream", ["upstream shop", "target 10.0.0.5:80 of upstream shop"]),
+        (
+            "routes",
+            {"name": "mine"},
+            "service",
+            [
+                f"CA certificate {AUTHORITY}",
+                "upstream shop",
+                "target 10.0.0.5:80 of upstream shop",
+                "service shop",
+                "plugin key-auth of service shop",
+            ],
+        ),
+    ],
+)
+def test_what_others_depend_on_is_kept(
+    kong: Kong, kind: str, entity: dict[str, Any], parent: str, kept: list[str]
+) -> None:
+    kong.held[kind].append({**entity, "id": "foreign", parent: {"id": kong.held[stored.PARENTS[parent]][0]["id"]}})
+    plan = kong.bring({})
+    assert plan.kept == kept
+    assert {step.name for step in plan.steps if step.method == "DELETE"} == ALL - set(kept)
+    assert [one["name"] for one in kong.held["routes"] if one["service"]] == ["mine"] * (kind == "routes")
+    assert kong.bring({}).steps == []
+    kong.held[kind] = [one for one in kong.held[kind] if one["id"] != "foreign"]
+    kong.bring({})
+    assert not any(kong.held.values())

@@ -106,7 +106,12 @@ def test_texts_stay_texts() -> None:
     [
         ({"services": {"x": {"servcie": "shop"}}}, "kong_services.x .*{service: shop}"),
         ({"services": {"x": {"to": ["10.0.0.5:80"]}}}, "http:// or https://"),
-        ({"services": {"x": {"service": "prometheus", "host": "y"}}}, "kong_services.x"),
+        ({"services": {"x": {"service": "prometheus", "host": "y"}}}, "kong_services.x.host: the role sets"),
+        ({"services": {"x": {"to": ["http://a"], "protocol": "http"}}}, "kong_services.x.protocol: the role sets"),
+        ({"services": {"x": {"to": ["http://a:80800"]}}}, "kong_services.x.to .*80800.*out of range"),
+        ({"consumers": {False: {}}}, "put the word into quotes"),
+        ({"consumers": {"x": {"acls": ["staff"]}}}, r"kong_consumers.x.acls\[0\]"),
+        ({"consumers": {"x": {"keyauth_credentials": "k"}}}, "keyauth_credentials: must be a list"),
         ({"services": {"x": {"service": "redis"}}}, "kong_services.x.port: redis does not say which port"),
         ({"services": {"X": {"service": "prometheus"}}}, "not a valid name"),
         ({"consumers": {"x": {"key": "sesame"}}}, "owner/name"),
@@ -127,3 +132,25 @@ def test_a_secret_that_does_not_fit_is_refused() -> None:
 def test_a_key_belongs_to_one_consumer() -> None:
     with pytest.raises(InvalidError, match=r"kong_consumers.y.key: x has it, too"):
         made(consumers={"x": {"key": "kong/office"}, "y": {"key": "kong/office"}})
+
+
+def test_no_request_marks_a_target_as_failed() -> None:
+    [upstream] = made(services={"x": {"to": ["http://a", "http://b"]}})["upstreams"]
+    assert set(upstream["healthchecks"]["passive"]["unhealthy"].values()) == {0}
+    assert upstream["healthchecks"]["active"]["unhealthy"]["tcp_failures"] == 1
+
+
+def test_numbers_are_names() -> None:
+    routes = {404: {"paths": ["/"]}, "all": {"paths": ["/a"]}}
+    found = made(consumers={1001: {}, "office": {}}, services={"x": {"to": ["http://a"], "routes": routes}})
+    assert [one["username"] for one in found["consumers"]] == ["1001", "office"]
+    assert [one["name"] for one in found["services"][0]["routes"]] == ["404", "all"]
+
+
+def test_a_consumer_keeps_kongs_own_lists_with_credentials_hidden() -> None:
+    given = {"acls": [{"group": "a"}], "groups": ["a", "b"], "keyauth_credentials": [{"key": "Own"}]}
+    found = made(consumers={"office": {**given, "key": "kong/office"}})
+    [office] = found["consumers"]
+    assert office["acls"] == [{"group": "a"}, {"group": "b"}]
+    assert [one["key"] for one in office["keyauth_credentials"]] == ["Own", "key-of-today", "key-of-tomorrow"]
+    assert "Own" not in kong.shown(found)
