@@ -67,3 +67,28 @@ tests:
             exp_annotations:
               summary: etcd on data-a1 shows a certificate that ends in 6d 22h 50m 0s
               runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#certificateends
+
+  # Nobody probes a1 any more. One of two probers is enough for b1.
+  - interval: 1m
+    input_series:
+      - {series: 'up{job="probe", service="etcd", host="a1", instance="b"}', values: 1x4 0x15}
+      - {series: 'up{job="probe", service="etcd", host="b1", instance="a"}', values: 0x20}
+      - {series: 'up{job="probe", service="etcd", host="b1", instance="c"}', values: 1x20}
+      - {series: 'blackbox_exporter_config_last_reload_successful{job="blackbox_exporter", host="a1"}', values: 1x4 0x15}
+    alert_rule_test:
+      - {eval_time: 14m, alertname: ProbesMissing, exp_alerts: []}
+      - eval_time: 15m
+        alertname: ProbesMissing
+        exp_alerts:
+          - exp_labels: {severity: warning, service: etcd}
+            exp_annotations:
+              summary: "1 members of etcd are not probed: EndpointDown cannot fire for them"
+              runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#probesmissing
+      - {eval_time: 9m, alertname: ConfigReloadFailed, exp_alerts: []}
+      - eval_time: 10m
+        alertname: ConfigReloadFailed
+        exp_alerts:
+          - exp_labels: {severity: warning, service: blackbox_exporter, job: blackbox_exporter, host: a1}
+            exp_annotations:
+              summary: "blackbox_exporter on a1 could not reload its configuration"
+              runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#configreloadfailed

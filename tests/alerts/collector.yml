@@ -25,3 +25,65 @@ tests:
             exp_annotations:
               summary: 7 lines of data-a1 were refused for good within the last hour
               runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#linesrefused
+
+  # Delivery stops on a1 with a small queue, works on b1, and has never worked on c1.
+  - interval: 1m
+    input_series:
+      - {series: 'otelcol_exporter_queue_size{host="a1", data_type="logs"}', values: 0x4 900x20}
+      - {series: 'otelcol_exporter_sent_log_records{host="a1"}', values: 0+10x4 40x20}
+      - {series: 'otelcol_exporter_queue_size{host="b1", data_type="logs"}', values: 900x25}
+      - {series: 'otelcol_exporter_sent_log_records{host="b1"}', values: 0+10x25}
+      - {series: 'otelcol_exporter_queue_size{host="c1", data_type="logs"}', values: _x8 900x17}
+    alert_rule_test:
+      - {eval_time: 12m, alertname: LogDeliveryStalled, exp_alerts: []}
+      - eval_time: 15m
+        alertname: LogDeliveryStalled
+        exp_alerts:
+          - exp_labels: {severity: warning, service: collector, host: a1}
+            exp_annotations:
+              summary: "Logs are queued on a1, and none are delivered"
+              runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#logdeliverystalled
+          - exp_labels: {severity: warning, service: collector, host: c1}
+            exp_annotations:
+              summary: "Logs are queued on c1, and none are delivered"
+              runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#logdeliverystalled
+
+  # a1 reads no logs, so none are queued either.
+  - interval: 4m
+    input_series:
+      - {series: 'up{job="collector", host="a1"}', values: 1x50}
+      - {series: 'up{job="collector", host="b1"}', values: 1x50}
+      - {series: 'otelcol_exporter_sent_log_records{host="a1"}', values: 40x50}
+      - {series: 'otelcol_exporter_sent_log_records{host="b1"}', values: 0+1x50}
+    alert_rule_test:
+      - {eval_time: 2h, alertname: HostSendsNoLogs, exp_alerts: []}
+      - eval_time: 190m
+        alertname: HostSendsNoLogs
+        exp_alerts:
+          - exp_labels: {severity: warning, service: collector, host: a1}
+            exp_annotations:
+              summary: "a1 has sent no logs for 3 hours"
+              runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#hostsendsnologs
+
+  # The metrics file of a1 is no longer written.
+  - interval: 1m
+    input_series:
+      - {series: 'up{job="collector", host="a1"}', values: 1x20}
+      - {series: 'up{job="collector", host="b1"}', values: 1x20}
+      - {series: 'up{job="node_exporter", host="a1"}', values: 1x20}
+      - {series: 'up{job="node_exporter", host="b1"}', values: 1x20}
+      - {series: 'otelcol_exporter_queue_size{host="a1"}', values: 0x20}
+      - {series: 'otelcol_exporter_queue_size{host="b1"}', values: 0x20}
+      - {series: 'node_time_seconds{host="a1"}', values: 0+60x20}
+      - {series: 'node_time_seconds{host="b1"}', values: 0+60x20}
+      - {series: 'node_textfile_mtime_seconds{file="/var/lib/holdfast/collector/metrics/collector.prom", host="a1"}', values: 0x20}
+      - {series: 'node_textfile_mtime_seconds{file="/var/lib/holdfast/collector/metrics/collector.prom", host="b1"}', values: 0+60x20}
+    alert_rule_test:
+      - {eval_time: 14m, alertname: MetricsMissing, exp_alerts: []}
+      - eval_time: 15m
+        alertname: MetricsMissing
+        exp_alerts:
+          - exp_labels: {severity: warning, service: collector, job: collector, host: a1}
+            exp_annotations:
+              summary: "collector on a1 responds, but current queue metrics are missing"
+              runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#metricsmissing

@@ -32,3 +32,27 @@ tests:
             exp_annotations:
               summary: More than one in twenty requests to shop fails
               runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#kongfails
+
+  # a1 loses its database, and later the metrics of its plugin.
+  - interval: 1m
+    input_series:
+      - {series: 'up{job="kong", host="a1"}', values: 1x20}
+      - {series: 'kong_datastore_reachable{host="a1"}', values: 1x4 0x5}
+      - {series: 'kong_nginx_connections_total{host="a1"}', values: 1x9 stale}
+    alert_rule_test:
+      - {eval_time: 6m, alertname: KongDatabaseUnreachable, exp_alerts: []}
+      - eval_time: 7m
+        alertname: KongDatabaseUnreachable
+        exp_alerts:
+          - exp_labels: {severity: critical, service: kong, host: a1}
+            exp_annotations:
+              summary: "Kong on a1 cannot reach its database"
+              runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#kongdatabaseunreachable
+      - {eval_time: 19m, alertname: MetricsMissing, exp_alerts: []}
+      - eval_time: 20m
+        alertname: MetricsMissing
+        exp_alerts:
+          - exp_labels: {severity: warning, service: kong, job: kong, host: a1}
+            exp_annotations:
+              summary: "kong on a1 responds, but Kong's own metrics are missing"
+              runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#metricsmissing

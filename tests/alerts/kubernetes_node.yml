@@ -29,3 +29,18 @@ tests:
             exp_annotations:
               summary: web in the pod web-1 of shop ends again and again
               runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#podcrashes
+
+  # The readiness metric disappears while the kubelet runs.
+  - interval: 1m
+    input_series:
+      - {series: 'up{job="kubernetes_node", host="a1"}', values: 1x20}
+      - {series: 'holdfast_kubernetes_node_ready{host="a1"}', values: 1x4 stale}
+    alert_rule_test:
+      - {eval_time: 14m, alertname: MetricsMissing, exp_alerts: []}
+      - eval_time: 15m
+        alertname: MetricsMissing
+        exp_alerts:
+          - exp_labels: {severity: warning, service: kubernetes_node, job: kubernetes_node, host: a1}
+            exp_annotations:
+              summary: "kubernetes_node on a1 responds, but node readiness metrics are missing"
+              runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#metricsmissing

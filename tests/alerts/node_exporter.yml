@@ -106,3 +106,117 @@ tests:
             exp_annotations:
               summary: 2 files of redis on data-a1 were changed by hand
               runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#fileschanged
+
+  # /srv/data is remounted, / is read-only from the start, and /srv/archive is read-only on purpose.
+  - interval: 1m
+    input_series:
+      - {series: 'node_filesystem_readonly{host="a1", mountpoint="/srv/data", fstype="ext4"}', values: 0x4 1x90}
+      - {series: 'node_filesystem_readonly{host="b1", mountpoint="/", fstype="ext4"}', values: _x5 1x90}
+      - {series: 'node_filesystem_readonly{host="a1", mountpoint="/srv/archive", fstype="ext4"}', values: 1x95}
+    alert_rule_test:
+      - {eval_time: 6m, alertname: FilesystemReadOnly, exp_alerts: []}
+      - eval_time: 90m
+        alertname: FilesystemReadOnly
+        exp_alerts:
+          - exp_labels: {severity: critical, host: a1, mountpoint: /srv/data}
+            exp_annotations:
+              summary: "/srv/data on a1 is read-only"
+              runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#filesystemreadonly
+          - exp_labels: {severity: critical, host: b1, mountpoint: /}
+            exp_annotations:
+              summary: "/ on b1 is read-only"
+              runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#filesystemreadonly
+
+  # Disks: I/O errors, inodes and RAID. Btrfs reports no inodes.
+  - interval: 1m
+    input_series:
+      - {series: 'node_filesystem_device_error{host="a1", mountpoint="/srv", fstype="xfs", device_error="input/output error"}', values: _x5 1x15}
+      - {series: 'node_filesystem_device_error{host="a1", mountpoint="/root/x", fstype="xfs", device_error="permission denied"}', values: 1x20}
+      - {series: 'node_filesystem_files_free{host="a1", mountpoint="/", fstype="ext4"}', values: 50x4 5x15}
+      - {series: 'node_filesystem_files{host="a1", mountpoint="/", fstype="ext4"}', values: 100x20}
+      - {series: 'node_filesystem_files_free{host="b1", mountpoint="/", fstype="btrfs"}', values: 0x20}
+      - {series: 'node_filesystem_files{host="b1", mountpoint="/", fstype="btrfs"}', values: 0x20}
+      - {series: 'node_md_disks_required{host="a1", device="md0"}', values: 2x20}
+      - {series: 'node_md_disks{host="a1", device="md0", state="active"}', values: 2x4 1x15}
+      - {series: 'node_md_disks{host="a1", device="md0", state="spare"}', values: 0x20}
+    alert_rule_test:
+      - {eval_time: 9m, alertname: FilesystemError, exp_alerts: []}
+      - eval_time: 10m
+        alertname: FilesystemError
+        exp_alerts:
+          - exp_labels: {severity: critical, host: a1, mountpoint: /srv}
+            exp_annotations:
+              summary: "/srv on a1 returns errors"
+              runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#filesystemerror
+      - {eval_time: 9m, alertname: InodesLow, exp_alerts: []}
+      - eval_time: 10m
+        alertname: InodesLow
+        exp_alerts:
+          - exp_labels: {severity: critical, host: a1, mountpoint: /}
+            exp_annotations:
+              summary: "/ on a1 has used 95% of its inodes"
+              runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#inodeslow
+      - {eval_time: 9m, alertname: RaidDegraded, exp_alerts: []}
+      - eval_time: 10m
+        alertname: RaidDegraded
+        exp_alerts:
+          - exp_labels: {severity: warning, host: a1, device: md0}
+            exp_annotations:
+              summary: "The RAID array md0 on a1 is degraded"
+              runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#raiddegraded
+
+  # Memory runs out, the kernel kills a process, and a unit fails. An old kill does not count.
+  - interval: 1m
+    input_series:
+      - {series: 'node_memory_MemAvailable_bytes{host="a1"}', values: 50x4 5x15}
+      - {series: 'node_memory_MemTotal_bytes{host="a1"}', values: 100x20}
+      - {series: 'node_vmstat_oom_kill{host="a1"}', values: 3x4 4x25}
+      - {series: 'node_systemd_unit_state{host="a1", name="holdfast-logs.service", state="failed"}', values: 0x4 1x15}
+      - {series: 'node_systemd_unit_state{host="a1", name="ssh.service", state="active"}', values: 1x20}
+    alert_rule_test:
+      - {eval_time: 14m, alertname: HostMemoryLow, exp_alerts: []}
+      - eval_time: 15m
+        alertname: HostMemoryLow
+        exp_alerts:
+          - exp_labels: {severity: warning, host: a1}
+            exp_annotations:
+              summary: "a1 has only 5% of its memory available"
+              runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#hostmemorylow
+      - {eval_time: 4m, alertname: OomKill, exp_alerts: []}
+      - {eval_time: 25m, alertname: OomKill, exp_alerts: []}
+      - eval_time: 6m
+        alertname: OomKill
+        exp_alerts:
+          - exp_labels: {severity: warning, host: a1}
+            exp_annotations:
+              summary: "The kernel on a1 killed a process for lack of memory"
+              runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#oomkill
+      - {eval_time: 9m, alertname: UnitFailed, exp_alerts: []}
+      - eval_time: 10m
+        alertname: UnitFailed
+        exp_alerts:
+          - exp_labels: {severity: warning, host: a1, name: holdfast-logs.service}
+            exp_annotations:
+              summary: "The systemd unit holdfast-logs.service on a1 has failed"
+              runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#unitfailed
+
+  # The systemd collector stops working.
+  - interval: 1m
+    input_series:
+      - {series: 'up{job="node_exporter", host="a1"}', values: 1x20}
+      - {series: 'node_filesystem_avail_bytes{host="a1"}', values: 1x20}
+      - {series: 'node_memory_MemAvailable_bytes{host="a1"}', values: 1x20}
+      - {series: 'node_vmstat_oom_kill{host="a1"}', values: 1x20}
+      - {series: 'node_time_seconds{host="a1"}', values: 1x20}
+      - {series: 'holdfast_certificate_end_seconds{host="a1"}', values: 1x20}
+      - {series: 'node_textfile_scrape_error{host="a1"}', values: 0x20}
+      - {series: 'node_systemd_units{host="a1"}', values: 1x4 stale}
+    alert_rule_test:
+      - {eval_time: 14m, alertname: MetricsMissing, exp_alerts: []}
+      - eval_time: 15m
+        alertname: MetricsMissing
+        exp_alerts:
+          - exp_labels: {severity: warning, job: node_exporter, host: a1}
+            exp_annotations:
+              summary: "node_exporter on a1 responds, but disk, memory, clock, systemd or textfile metrics are missing"
+              runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#metricsmissing

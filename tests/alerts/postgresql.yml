@@ -19,6 +19,8 @@ tests:
 
   - interval: 1m
     input_series:
+      - {series: 'up{job="postgresql/server", host="data-a1", zone="a"}', values: 1x6}
+      - {series: 'up{job="postgresql/pgbouncer", host="data-a1", zone="a"}', values: 1x6}
       - {series: 'pg_up{job="postgresql/server", host="data-a1", zone="a"}', values: 1 0x5}
       - {series: 'pgbouncer_up{job="postgresql/pgbouncer", host="data-a1", zone="a"}', values: 1x6}
     alert_rule_test:
@@ -107,3 +109,96 @@ tests:
             exp_annotations:
               summary: "No standby of lab confirms what PostgreSQL writes: losing the leader now loses data"
               runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#nosynchronousstandby
+
+  # The leader's server stops, and no standby is promoted.
+  - interval: 1m
+    input_series:
+      - {series: 'up{job="postgresql/patroni", host="a1"}', values: 1x10}
+      - {series: 'up{job="postgresql/patroni", host="b1"}', values: 1x10}
+      - {series: 'patroni_primary{job="postgresql/patroni", host="a1"}', values: 1x10}
+      - {series: 'patroni_postgres_running{job="postgresql/patroni", host="a1"}', values: 1x4 0x5}
+      - {series: 'patroni_primary{job="postgresql/patroni", host="b1"}', values: 0x10}
+      - {series: 'patroni_postgres_running{job="postgresql/patroni", host="b1"}', values: 1x10}
+    alert_rule_test:
+      - {eval_time: 5m, alertname: PostgresqlLeaderless, exp_alerts: []}
+      - eval_time: 6m
+        alertname: PostgresqlLeaderless
+        exp_alerts:
+          - exp_labels: {severity: critical, service: postgresql}
+            exp_annotations:
+              summary: "No PostgreSQL member reports a running leader: writes fail"
+              runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#postgresqlleaderless
+
+  # The metrics disappear on all members.
+  - interval: 1m
+    input_series:
+      - {series: 'up{job="postgresql/patroni", host="a1"}', values: 1x4 0x5}
+      - {series: 'up{job="postgresql/haproxy", host="a1"}', values: 1x10}
+      - {series: 'patroni_primary{job="postgresql/patroni", host="a1"}', values: 1x4 stale}
+      - {series: 'patroni_postgres_running{job="postgresql/patroni", host="a1"}', values: 1x4 stale}
+      - {series: 'haproxy_backend_active_servers{proxy="leader", host="a1"}', values: 1x4 0x5}
+    alert_rule_test:
+      - {eval_time: 5m, alertname: PostgresqlLeaderless, exp_alerts: []}
+      - eval_time: 6m
+        alertname: PostgresqlLeaderless
+        exp_alerts:
+          - exp_labels: {severity: critical, service: postgresql}
+            exp_annotations:
+              summary: "No PostgreSQL member reports a running leader: writes fail"
+              runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#postgresqlleaderless
+      - {eval_time: 9m, alertname: PostgresqlLeaderUnreachable, exp_alerts: []}
+
+  # A second leader appears, and the proxy on b1 finds none.
+  - interval: 1m
+    input_series:
+      - {series: 'up{job="postgresql/haproxy", host="a1"}', values: 1x10}
+      - {series: 'up{job="postgresql/haproxy", host="b1"}', values: 1x10}
+      - {series: 'patroni_primary{job="postgresql/patroni", host="a1"}', values: 1x10}
+      - {series: 'patroni_postgres_running{job="postgresql/patroni", host="a1"}', values: 1x10}
+      - {series: 'patroni_primary{job="postgresql/patroni", host="b1"}', values: 0x4 1x5}
+      - {series: 'patroni_postgres_running{job="postgresql/patroni", host="b1"}', values: 1x10}
+      - {series: 'haproxy_backend_active_servers{proxy="leader", host="a1"}', values: 1x10}
+      - {series: 'haproxy_backend_active_servers{proxy="leader", host="b1"}', values: 1x4 0x5}
+    alert_rule_test:
+      - {eval_time: 5m, alertname: PostgresqlMultipleLeaders, exp_alerts: []}
+      - eval_time: 6m
+        alertname: PostgresqlMultipleLeaders
+        exp_alerts:
+          - exp_labels: {severity: critical, service: postgresql}
+            exp_annotations:
+              summary: "2 PostgreSQL members are leaders"
+              runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#postgresqlmultipleleaders
+      - {eval_time: 6m, alertname: PostgresqlLeaderUnreachable, exp_alerts: []}
+      - eval_time: 7m
+        alertname: PostgresqlLeaderUnreachable
+        exp_alerts:
+          - exp_labels: {severity: critical, service: postgresql, job: postgresql/haproxy, host: b1}
+            exp_annotations:
+              summary: "HAProxy on b1 cannot reach the PostgreSQL leader"
+              runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#postgresqlleaderunreachable
+
+  # Patroni stays paused, and the exporter loses access to the statistics.
+  - interval: 1m
+    input_series:
+      - {series: 'up{job="postgresql/server", host="a1"}', values: 1x70}
+      - {series: 'patroni_is_paused{host="a1"}', values: 0x4 1x65}
+      - {series: 'pg_up{job="postgresql/server", host="a1"}', values: 1x70}
+      - {series: 'pg_settings_max_connections{host="a1"}', values: 100x70}
+      - {series: 'pg_stat_activity_count{host="a1"}', values: 1x4 stale}
+    alert_rule_test:
+      - {eval_time: 64m, alertname: PostgresqlFailoverPaused, exp_alerts: []}
+      - eval_time: 65m
+        alertname: PostgresqlFailoverPaused
+        exp_alerts:
+          - exp_labels: {severity: warning, service: postgresql}
+            exp_annotations:
+              summary: "Patroni is paused: PostgreSQL has no automatic failover"
+              runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#postgresqlfailoverpaused
+      - {eval_time: 14m, alertname: MetricsMissing, exp_alerts: []}
+      - eval_time: 15m
+        alertname: MetricsMissing
+        exp_alerts:
+          - exp_labels: {severity: warning, service: postgresql, job: postgresql/server, host: a1}
+            exp_annotations:
+              summary: "postgresql/server on a1 responds, but replication or connection metrics are missing"
+              runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#metricsmissing

@@ -76,3 +76,113 @@ tests:
             exp_annotations:
               summary: "No copy of postgresql was restored for 35d 1h 0m 0s: nobody knows whether they are good"
               runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#copyunproven
+
+  # A copy each hour; the fourth and all after it fail. Then another member makes them, to the other store.
+  - interval: 5m
+    input_series:
+      - {series: 'holdfast_backup_time_seconds{service="redis", repository="backup-a1", host="data-a1"}',
+         values: 0x11 3600x11 7200x11 10800x11 14400x11 18000x11}
+      - {series: 'holdfast_backup_success{service="redis", repository="backup-a1", host="data-a1"}', values: 1x35 0x40}
+      - {series: 'holdfast_backup_time_seconds{service="redis", repository="backup-b1", host="data-a1"}', values: 0x71}
+      - {series: 'holdfast_backup_success{service="redis", repository="backup-b1", host="data-a1"}', values: 1x71}
+      - {series: 'holdfast_backup_time_seconds{service="redis", repository="backup-b1", host="data-b1"}',
+         values: 0x11 3600x11 7200x11 10800x11 14400x11 18000x11}
+      - {series: 'holdfast_backup_success{service="redis", repository="backup-b1", host="data-b1"}', values: 1x71}
+    alert_rule_test:
+      - {eval_time: 4h, alertname: CopyOld, exp_alerts: []}
+      - eval_time: 5h
+        alertname: CopyOld
+        exp_alerts:
+          - exp_labels: {severity: critical, service: redis, repository: backup-a1}
+            exp_annotations:
+              summary: backup-a1 has had no new copy of redis for hours
+              runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#copyold
+
+  # The last member goes down. A job with one member is left to MemberDown.
+  - interval: 1m
+    input_series:
+      - {series: 'up{job="postgresql/patroni", host="a1"}', values: 0x10}
+      - {series: 'up{job="postgresql/patroni", host="b1"}', values: 1x4 0x5}
+      - {series: 'up{job="shop", host="a1"}', values: 0x10}
+    alert_rule_test:
+      - {eval_time: 6m, alertname: ServiceDown, exp_alerts: []}
+      - eval_time: 7m
+        alertname: ServiceDown
+        exp_alerts:
+          - exp_labels: {severity: critical, service: postgresql, job: postgresql/patroni}
+            exp_annotations:
+              summary: "No member of postgresql/patroni responds"
+              runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#servicedown
+
+  # The metrics of Redis's backups disappear. Those of etcd move to another host.
+  - interval: 1m
+    input_series:
+      - {series: 'holdfast_backup_time_seconds{service="redis", host="a1"}', values: 1x4 stale}
+      - {series: 'holdfast_backup_time_seconds{service="etcd", host="a1"}', values: 1x4 stale}
+      - {series: 'holdfast_backup_time_seconds{service="etcd", host="b1"}', values: _x60 1x80}
+    alert_rule_test:
+      - {eval_time: 2h, alertname: BackupMetricsMissing, exp_alerts: []}
+      - eval_time: 130m
+        alertname: BackupMetricsMissing
+        exp_alerts:
+          - exp_labels: {severity: warning, service: redis}
+            exp_annotations:
+              summary: "No host reports the backups of redis any more"
+              runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#backupmetricsmissing
+
+  # Prometheus's own failures.
+  - interval: 1m
+    input_series:
+      - {series: 'prometheus_rule_evaluation_failures_total{host="a1", rule_group="shop"}', values: 0x4 1+1x20}
+      - {series: 'prometheus_config_last_reload_successful{job="prometheus", host="a1"}', values: 1x4 0x20}
+      - {series: 'prometheus_tsdb_wal_writes_failed_total{host="a1"}', values: 0x25}
+      - {series: 'prometheus_tsdb_compactions_failed_total{host="a1"}', values: 0x4 1x20}
+    alert_rule_test:
+      - {eval_time: 9m, alertname: RuleEvaluationFailing, exp_alerts: []}
+      - eval_time: 10m
+        alertname: RuleEvaluationFailing
+        exp_alerts:
+          - exp_labels: {severity: warning, service: prometheus, host: a1, rule_group: shop}
+            exp_annotations:
+              summary: "Prometheus on a1 cannot evaluate the rules in shop"
+              runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#ruleevaluationfailing
+      - {eval_time: 9m, alertname: ConfigReloadFailed, exp_alerts: []}
+      - eval_time: 10m
+        alertname: ConfigReloadFailed
+        exp_alerts:
+          - exp_labels: {severity: warning, service: prometheus, job: prometheus, host: a1}
+            exp_annotations:
+              summary: "prometheus on a1 could not reload its configuration"
+              runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#configreloadfailed
+      - {eval_time: 4m, alertname: PrometheusStorageFailing, exp_alerts: []}
+      - eval_time: 6m
+        alertname: PrometheusStorageFailing
+        exp_alerts:
+          - exp_labels: {severity: warning, service: prometheus, host: a1}
+            exp_annotations:
+              summary: "Prometheus on a1 cannot write its data"
+              runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#prometheusstoragefailing
+
+  # One endpoint is down, one rejects samples, one works, and one has nothing to receive.
+  - interval: 1m
+    input_series:
+      - {series: 'prometheus_remote_storage_queue_highest_sent_timestamp_seconds{host="a1", remote_name="down"}', values: 0x20}
+      - {series: 'prometheus_remote_storage_samples_pending{host="a1", remote_name="down"}', values: 500x20}
+      - {series: 'prometheus_remote_storage_samples_failed_total{host="a1", remote_name="rejecting"}', values: 0x5 9+9x15}
+      - {series: 'prometheus_remote_storage_queue_highest_sent_timestamp_seconds{host="a1", remote_name="working"}', values: 0+60x20}
+      - {series: 'prometheus_remote_storage_samples_pending{host="a1", remote_name="working"}', values: 500x20}
+      - {series: 'prometheus_remote_storage_queue_highest_sent_timestamp_seconds{host="a1", remote_name="idle"}', values: 0x20}
+      - {series: 'prometheus_remote_storage_samples_pending{host="a1", remote_name="idle"}', values: 0x20}
+    alert_rule_test:
+      - {eval_time: 15m, alertname: RemoteWriteFailing, exp_alerts: []}
+      - eval_time: 17m
+        alertname: RemoteWriteFailing
+        exp_alerts:
+          - exp_labels: {severity: warning, service: prometheus, host: a1, remote_name: down}
+            exp_annotations:
+              summary: "Prometheus on a1 cannot send samples to the remote storage down"
+              runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#remotewritefailing
+          - exp_labels: {severity: warning, service: prometheus, host: a1, remote_name: rejecting}
+            exp_annotations:
+              summary: "Prometheus on a1 cannot send samples to the remote storage rejecting"
+              runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#remotewritefailing

@@ -61,3 +61,96 @@ tests:
             exp_annotations:
               summary: More than 10,000 messages have waited in orders of app for half an hour, and there are more and more
               runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#queuesgrow
+
+  # The disk alarm alone blocks publishers. b1 stops reporting its alarms.
+  - interval: 1m
+    input_series:
+      - {series: 'up{job="rabbitmq/server", host="a1"}', values: 1x20}
+      - {series: 'up{job="rabbitmq/server", host="b1"}', values: 1x20}
+      - {series: 'rabbitmq_alarms_memory_used_watermark{host="a1"}', values: 0x20}
+      - {series: 'rabbitmq_alarms_free_disk_space_watermark{host="a1"}', values: 0x4 1x15}
+      - {series: 'rabbitmq_alarms_memory_used_watermark{host="b1"}', values: 0x4 stale}
+      - {series: 'rabbitmq_alarms_free_disk_space_watermark{host="b1"}', values: 0x4 stale}
+    alert_rule_test:
+      - {eval_time: 5m, alertname: PublishersBlocked, exp_alerts: []}
+      - eval_time: 6m
+        alertname: PublishersBlocked
+        exp_alerts:
+          - exp_labels: {severity: critical, service: rabbitmq, host: a1}
+            exp_annotations:
+              summary: "RabbitMQ on a1 runs short of memory or disk, and programs can't send at any member"
+              runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#publishersblocked
+      - {eval_time: 14m, alertname: MetricsMissing, exp_alerts: []}
+      - eval_time: 15m
+        alertname: MetricsMissing
+        exp_alerts:
+          - exp_labels: {severity: warning, service: rabbitmq, job: rabbitmq/server, host: b1}
+            exp_annotations:
+              summary: "rabbitmq/server on b1 responds, but alarm metrics are missing"
+              runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#metricsmissing
+
+  # b1 goes down. orders had two replicas and mail has three; the queue old is deleted.
+  - interval: 1m
+    input_series:
+      - {series: 'rabbitmq_detailed_raft_term_total{vhost="shop", queue="orders", host="a1"}', values: 1x10}
+      - {series: 'rabbitmq_detailed_raft_term_total{vhost="shop", queue="orders", host="b1"}', values: 1x4 stale}
+      - {series: 'rabbitmq_detailed_raft_term_total{vhost="shop", queue="mail", host="a1"}', values: 1x10}
+      - {series: 'rabbitmq_detailed_raft_term_total{vhost="shop", queue="mail", host="b1"}', values: 1x4 stale}
+      - {series: 'rabbitmq_detailed_raft_term_total{vhost="shop", queue="mail", host="c1"}', values: 1x10}
+      - {series: 'rabbitmq_detailed_raft_term_total{vhost="shop", queue="old", host="a1"}', values: 1x4 stale}
+    alert_rule_test:
+      - {eval_time: 6m, alertname: QueueQuorumLost, exp_alerts: []}
+      - eval_time: 7m
+        alertname: QueueQuorumLost
+        exp_alerts:
+          - exp_labels: {severity: critical, service: rabbitmq, vhost: shop, queue: orders}
+            exp_annotations:
+              summary: "The quorum queue orders in shop has lost the majority of its replicas"
+              runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#queuequorumlost
+
+  # b1 goes down with a classic queue. mail gets a new leader, and the queue old is deleted.
+  - interval: 1m
+    input_series:
+      - {series: 'up{job="rabbitmq/queues", host="a1"}', values: 1x30}
+      - {series: 'up{job="rabbitmq/queues", host="b1"}', values: 1x4 0x19 1x5}
+      - {series: 'rabbitmq_detailed_queue_messages_ready{vhost="shop", queue="classic", host="b1"}', values: 1x4 stale}
+      - {series: 'rabbitmq_detailed_queue_messages_ready{vhost="shop", queue="amq.gen-x", host="b1"}', values: 1x4 stale}
+      - {series: 'rabbitmq_detailed_queue_messages_ready{vhost="shop", queue="mail", host="b1"}', values: 1x4 stale}
+      - {series: 'rabbitmq_detailed_queue_messages_ready{vhost="shop", queue="mail", host="a1"}', values: _x6 1x24}
+      - {series: 'rabbitmq_detailed_queue_messages_ready{vhost="shop", queue="old", host="a1"}', values: 1x4 stale}
+    alert_rule_test:
+      - {eval_time: 9m, alertname: QueueUnavailable, exp_alerts: []}
+      - {eval_time: 26m, alertname: QueueUnavailable, exp_alerts: []}
+      - eval_time: 20m
+        alertname: QueueUnavailable
+        exp_alerts:
+          - exp_labels: {severity: warning, service: rabbitmq, vhost: shop, queue: classic, host: b1}
+            exp_annotations:
+              summary: "The queue classic in shop has had no leader since b1 went down"
+              runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#queueunavailable
+
+  # All members run, but a1 does not reach one. A shovel keeps restarting.
+  - interval: 1m
+    input_series:
+      - {series: 'up{job="rabbitmq/server", host="a1"}', values: 1x15}
+      - {series: 'up{job="rabbitmq/server", host="b1"}', values: 1x15}
+      - {series: 'rabbitmq_unreachable_cluster_peers_count{host="a1"}', values: 0x4 1x10}
+      - {series: 'rabbitmq_shovel_dynamic{host="a1", status="running"}', values: 1x15}
+      - {series: 'rabbitmq_shovel_dynamic{host="a1", status="terminated"}', values: _x5 1x10}
+    alert_rule_test:
+      - {eval_time: 9m, alertname: RabbitmqPartitioned, exp_alerts: []}
+      - eval_time: 10m
+        alertname: RabbitmqPartitioned
+        exp_alerts:
+          - exp_labels: {severity: warning, service: rabbitmq, host: a1}
+            exp_annotations:
+              summary: "RabbitMQ on a1 cannot reach 1 of its peers"
+              runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#rabbitmqpartitioned
+      - {eval_time: 9m, alertname: ShovelStopped, exp_alerts: []}
+      - eval_time: 10m
+        alertname: ShovelStopped
+        exp_alerts:
+          - exp_labels: {severity: warning, service: rabbitmq, host: a1}
+            exp_annotations:
+              summary: "Shovels on a1 are not running"
+              runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#shovelstopped

@@ -36,6 +36,19 @@ groups:
         annotations:
           summary: "{{ $labels.service }} did not answer for {{ $value | humanizePercentage }} of the last 6 hours; 0.1% is allowed"
           runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#errorbudgetburns
+
+      # What is served, whatever lies on the disk.
+      - alert: CertificateEnds
+        expr: min by (service, host, zone) (probe_ssl_earliest_cert_expiry) - time() < 7 * 24 * 3600
+        for: 1h
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.service }} on {{ $labels.host }} shows a certificate that ends in {{ $value | humanizeDuration }}"
+          runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#certificateends
+
+  - name: holdfast/blackbox_exporter/slow
+    interval: 1m
+    rules:
       - alert: ErrorBudgetBurns
         expr: >-
           1 - avg_over_time(service:probe_success:max[3d]) > 0.001
@@ -46,11 +59,18 @@ groups:
           summary: "{{ $labels.service }} did not answer for {{ $value | humanizePercentage }} of the last 3 days; 0.1% is allowed"
           runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#errorbudgetburns
 
-      # What is served, whatever lies on the disk.
-      - alert: CertificateEnds
-        expr: min by (service, host, zone) (probe_ssl_earliest_cert_expiry) - time() < 7 * 24 * 3600
-        for: 1h
-        labels: {severity: critical}
+      - alert: ConfigReloadFailed
+        expr: blackbox_exporter_config_last_reload_successful == 0
+        for: 5m
+        labels: {severity: warning, service: blackbox_exporter}
         annotations:
-          summary: "{{ $labels.service }} on {{ $labels.host }} shows a certificate that ends in {{ $value | humanizeDuration }}"
-          runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#certificateends
+          summary: "{{ $labels.job }} on {{ $labels.host }} could not reload its configuration"
+          runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#configreloadfailed
+
+      - alert: ProbesMissing
+        expr: count by (service) (max by (service, host) (up{job="probe"}) == 0)
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $value }} members of {{ $labels.service }} are not probed: EndpointDown cannot fire for them"
+          runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#probesmissing

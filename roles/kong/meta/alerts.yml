@@ -19,3 +19,22 @@ groups:
         annotations:
           summary: More than one in twenty requests to {{ $labels.upstream }} fails
           runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#kongfails
+
+      - alert: KongDatabaseUnreachable
+        expr: max by (host, zone) (kong_datastore_reachable) == 0
+        for: 2m
+        labels: {severity: critical, service: kong}
+        annotations:
+          summary: "Kong on {{ $labels.host }} cannot reach its database"
+          runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#kongdatabaseunreachable
+
+  - name: holdfast/kong/slow
+    interval: 1m
+    rules:
+      - alert: MetricsMissing
+        expr: up{job="kong"} == 1 unless on (host) kong_nginx_connections_total
+        for: 10m
+        labels: {severity: warning, service: kong}
+        annotations:
+          summary: "{{ $labels.job }} on {{ $labels.host }} responds, but Kong's own metrics are missing"
+          runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#metricsmissing

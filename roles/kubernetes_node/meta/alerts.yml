@@ -17,3 +17,14 @@ groups:
         annotations:
           summary: "{{ $labels.container }} in the pod {{ $labels.pod }} of {{ $labels.namespace }} ends again and again"
           runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#podcrashes
+
+  - name: holdfast/kubernetes_node/slow
+    interval: 1m
+    rules:
+      - alert: MetricsMissing
+        expr: up{job="kubernetes_node"} == 1 unless on (host) holdfast_kubernetes_node_ready
+        for: 10m
+        labels: {severity: warning, service: kubernetes_node}
+        annotations:
+          summary: "{{ $labels.job }} on {{ $labels.host }} responds, but node readiness metrics are missing"
+          runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#metricsmissing

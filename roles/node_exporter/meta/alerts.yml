@@ -29,20 +29,6 @@ groups:
           summary: "{{ $labels.mountpoint }} of {{ $labels.host }} is {{ $value | humanizePercentage }} full"
           runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#diskfull
 
-      # Of a disk that has not much left; one that is emptied now and then does not count.
-      - alert: DiskFills
-        expr: >-
-          max by (host, zone, mountpoint) (
-            predict_linear(node_filesystem_avail_bytes{fstype!~"tmpfs|ramfs|squashfs|iso9660|fuse.*"}[6h], 24 * 3600) < 0
-            and node_filesystem_avail_bytes / node_filesystem_size_bytes < 0.4
-            and node_filesystem_avail_bytes offset 6h
-          )
-        for: 1h
-        labels: {severity: warning}
-        annotations:
-          summary: "{{ $labels.mountpoint }} of {{ $labels.host }} will be full within a day, if it goes on like this"
-          runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#diskfills
-
       # Beside that of Prometheus, which asks every 15 seconds.
       - alert: ClockWrong
         expr: abs(node_time_seconds - timestamp(node_time_seconds)) > 2
@@ -67,3 +53,105 @@ groups:
         annotations:
           summary: "The certificate {{ $labels.certificate }} of {{ $labels.service }} on {{ $labels.host }} ends in {{ $value | humanizeDuration }}"
           runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#certificateends
+
+      # A file system that was never writable is read-only on purpose, unless services need it.
+      - alert: FilesystemReadOnly
+        expr: >-
+          max by (host, zone, mountpoint) (node_filesystem_readonly{fstype=~"ext[234]|xfs|btrfs|zfs"}) == 1
+          and on (host, mountpoint) (
+            node_filesystem_readonly{mountpoint=~"/|/var|/var/lib|/var/log"}
+            or mount:node_filesystem_writable:seen
+          )
+        for: 2m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.mountpoint }} on {{ $labels.host }} is read-only"
+          runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#filesystemreadonly
+
+      # The size metrics of such a file system disappear, so DiskFull cannot fire.
+      - alert: FilesystemError
+        expr: max by (host, zone, mountpoint) (node_filesystem_device_error{fstype=~"ext[234]|xfs|btrfs|zfs", device_error!="permission denied"}) == 1
+        for: 5m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.mountpoint }} on {{ $labels.host }} returns errors"
+          runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#filesystemerror
+
+      - alert: InodesLow
+        expr: max by (host, zone, mountpoint) (1 - node_filesystem_files_free{fstype=~"ext[234]|xfs|btrfs|zfs"} / node_filesystem_files) > 0.9
+        for: 5m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.mountpoint }} on {{ $labels.host }} has used {{ $value | humanizePercentage }} of its inodes"
+          runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#inodeslow
+
+  - name: holdfast/node_exporter/slow
+    interval: 1m
+    rules:
+      # Of a disk that has not much left; one that is emptied now and then does not count.
+      - alert: DiskFills
+        expr: >-
+          max by (host, zone, mountpoint) (
+            predict_linear(node_filesystem_avail_bytes{fstype!~"tmpfs|ramfs|squashfs|iso9660|fuse.*"}[6h], 24 * 3600) < 0
+            and node_filesystem_avail_bytes / node_filesystem_size_bytes < 0.4
+            and node_filesystem_avail_bytes offset 6h
+          )
+        for: 1h
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.mountpoint }} of {{ $labels.host }} will be full within a day, if it goes on like this"
+          runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#diskfills
+
+      # Mount points that have been writable. One is forgotten an hour after it is unmounted.
+      - record: mount:node_filesystem_writable:seen
+        expr: >-
+          group by (host, mountpoint) (node_filesystem_readonly{fstype=~"ext[234]|xfs|btrfs|zfs"} == 0)
+          or last_over_time(mount:node_filesystem_writable:seen[1h]) and on (host, mountpoint) last_over_time(node_filesystem_readonly[1h])
+
+      - alert: HostMemoryLow
+        expr: max by (host, zone) (node_memory_MemAvailable_bytes / node_memory_MemTotal_bytes) < 0.1
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.host }} has only {{ $value | humanizePercentage }} of its memory available"
+          runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#hostmemorylow
+
+      - alert: OomKill
+        expr: max by (host, zone) (increase(node_vmstat_oom_kill[15m])) > 0
+        labels: {severity: warning}
+        annotations:
+          summary: "The kernel on {{ $labels.host }} killed a process for lack of memory"
+          runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#oomkill
+
+      - alert: UnitFailed
+        expr: max by (host, zone, name) (node_systemd_unit_state{state="failed"}) == 1
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "The systemd unit {{ $labels.name }} on {{ $labels.host }} has failed"
+          runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#unitfailed
+
+      - alert: RaidDegraded
+        expr: max by (host, zone, device) (node_md_disks_required - ignoring (state) node_md_disks{state="active"}) > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "The RAID array {{ $labels.device }} on {{ $labels.host }} is degraded"
+          runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#raiddegraded
+
+      - alert: MetricsMissing
+        expr: >-
+          up{job="node_exporter"} == 1 unless on (host) (
+            node_filesystem_avail_bytes
+            and on (host) node_memory_MemAvailable_bytes
+            and on (host) node_vmstat_oom_kill
+            and on (host) node_time_seconds
+            and on (host) node_systemd_units
+            and on (host) holdfast_certificate_end_seconds
+            and on (host) node_textfile_scrape_error == 0
+          )
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.job }} on {{ $labels.host }} responds, but disk, memory, clock, systemd or textfile metrics are missing"
+          runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#metricsmissing

@@ -11,7 +11,9 @@ groups:
 
       # The exporters answer for a server that does not.
       - alert: MemberDown
-        expr: pg_up == 0 or pgbouncer_up == 0
+        expr: >-
+          up{job="postgresql/server"} == 1 unless on (host) pg_up == 1
+          or up{job="postgresql/pgbouncer"} == 1 unless on (host) pgbouncer_up == 1
         for: 2m
         labels: {severity: critical, service: postgresql}
         annotations:
@@ -62,3 +64,58 @@ groups:
         annotations:
           summary: "No standby of {{ $labels.scope }} confirms what PostgreSQL writes: losing the leader now loses data"
           runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#nosynchronousstandby
+
+      - record: host:patroni_leader:running
+        expr: >-
+          group by (host) (
+            (patroni_primary == 1 or patroni_standby_leader == 1) and patroni_postgres_running{job="postgresql/patroni"} == 1
+          )
+
+      # Also when no member reports the metrics.
+      - alert: PostgresqlLeaderless
+        expr: group(up{job="postgresql/patroni"}) unless on () host:patroni_leader:running
+        for: 1m
+        labels: {severity: critical, service: postgresql}
+        annotations:
+          summary: "No PostgreSQL member reports a running leader: writes fail"
+          runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#postgresqlleaderless
+
+      - alert: PostgresqlMultipleLeaders
+        expr: count(host:patroni_leader:running) > 1
+        for: 1m
+        labels: {severity: critical, service: postgresql}
+        annotations:
+          summary: "{{ $value }} PostgreSQL members are leaders"
+          runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#postgresqlmultipleleaders
+
+      - alert: PostgresqlLeaderUnreachable
+        expr: >-
+          (up{job="postgresql/haproxy"} == 1 unless on (host) haproxy_backend_active_servers{proxy="leader"} > 0)
+          and on () host:patroni_leader:running
+        for: 2m
+        labels: {severity: critical, service: postgresql}
+        annotations:
+          summary: "HAProxy on {{ $labels.host }} cannot reach the PostgreSQL leader"
+          runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#postgresqlleaderunreachable
+
+  - name: holdfast/postgresql/slow
+    interval: 1m
+    rules:
+      - alert: PostgresqlFailoverPaused
+        expr: max(patroni_is_paused) == 1
+        for: 1h
+        labels: {severity: warning, service: postgresql}
+        annotations:
+          summary: "Patroni is paused: PostgreSQL has no automatic failover"
+          runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#postgresqlfailoverpaused
+
+      - alert: MetricsMissing
+        expr: >-
+          up{job="postgresql/patroni"} == 1 unless on (host) (patroni_sync_standby and patroni_xlog_replayed_location)
+          or up{job="postgresql/server"} and pg_up == 1 unless on (host) (pg_stat_activity_count and on (host) pg_settings_max_connections)
+          or up{job="postgresql/pgbouncer"} and pgbouncer_up == 1 unless on (host) pgbouncer_pools_client_maxwait_seconds
+        for: 10m
+        labels: {severity: warning, service: postgresql}
+        annotations:
+          summary: "{{ $labels.job }} on {{ $labels.host }} responds, but replication or connection metrics are missing"
+          runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#metricsmissing

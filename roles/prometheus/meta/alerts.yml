@@ -47,3 +47,74 @@ groups:
         annotations:
           summary: "No copy of {{ $labels.service }} was restored for {{ $value | humanizeDuration }}: nobody knows whether they are good"
           runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#copyunproven
+
+      # Also when the members' hosts are down, which suppresses MemberDown.
+      - alert: ServiceDown
+        expr: max by (job) (up{job!~"node_exporter|probe|collector"}) == 0 and count by (job) (up{host!=""}) > 1
+        for: 2m
+        labels: {severity: critical, service: '{{ reReplaceAll "/.*" "" $labels.job }}'}
+        annotations:
+          summary: "No member of {{ $labels.job }} responds"
+          runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#servicedown
+
+      # The newest good copy in each store, whichever host made it. A failed attempt counts as none, so one of them is waited for.
+      # Not with backup_store: a site with only external repositories does not have that service.
+      - alert: CopyOld
+        expr: time() - max by (service, repository) (holdfast_backup_time_seconds * holdfast_backup_success) > 2 * 3600
+        for: 90m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.repository }} has had no new copy of {{ $labels.service }} for hours"
+          runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#copyold
+
+  - name: holdfast/prometheus/slow
+    interval: 1m
+    rules:
+      # The host that made the last backup may be down. Another one then makes the next.
+      - alert: BackupMetricsMissing
+        expr: >-
+          group by (service) (last_over_time(holdfast_backup_time_seconds[2d]) or last_over_time(holdfast_backup_finished_timestamp_seconds[2d]))
+          unless group by (service) (holdfast_backup_time_seconds or holdfast_backup_finished_timestamp_seconds)
+        for: 2h
+        labels: {severity: warning}
+        annotations:
+          summary: "No host reports the backups of {{ $labels.service }} any more"
+          runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#backupmetricsmissing
+
+      - alert: RuleEvaluationFailing
+        expr: sum by (host, zone, rule_group) (increase(prometheus_rule_evaluation_failures_total[5m])) > 0
+        for: 5m
+        labels: {severity: warning, service: prometheus}
+        annotations:
+          summary: "Prometheus on {{ $labels.host }} cannot evaluate the rules in {{ $labels.rule_group }}"
+          runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#ruleevaluationfailing
+
+      - alert: ConfigReloadFailed
+        expr: prometheus_config_last_reload_successful == 0
+        for: 5m
+        labels: {severity: warning, service: prometheus}
+        annotations:
+          summary: "{{ $labels.job }} on {{ $labels.host }} could not reload its configuration"
+          runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#configreloadfailed
+
+      - alert: PrometheusStorageFailing
+        expr: >-
+          sum by (host, zone) (increase(prometheus_tsdb_wal_writes_failed_total[15m])) > 0
+          or sum by (host, zone) (increase(prometheus_tsdb_compactions_failed_total[15m])) > 0
+        labels: {severity: warning, service: prometheus}
+        annotations:
+          summary: "Prometheus on {{ $labels.host }} cannot write its data"
+          runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#prometheusstoragefailing
+
+      # Samples wait for an endpoint that is down, or the endpoint rejects them.
+      - alert: RemoteWriteFailing
+        expr: >-
+          max by (host, zone, remote_name) (
+            timestamp(prometheus_remote_storage_queue_highest_sent_timestamp_seconds) - prometheus_remote_storage_queue_highest_sent_timestamp_seconds
+          ) > 300 and max by (host, zone, remote_name) (prometheus_remote_storage_samples_pending) > 0
+          or sum by (host, zone, remote_name) (increase(prometheus_remote_storage_samples_failed_total[5m])) > 0
+        for: 10m
+        labels: {severity: warning, service: prometheus}
+        annotations:
+          summary: "Prometheus on {{ $labels.host }} cannot send samples to the remote storage {{ $labels.remote_name }}"
+          runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#remotewritefailing

@@ -3,7 +3,7 @@ groups:
   - name: rabbitmq
     rules:
       - alert: PublishersBlocked
-        expr: max by (host) (rabbitmq_alarms_memory_used_watermark or rabbitmq_alarms_free_disk_space_watermark) == 1
+        expr: max by (host) (rabbitmq_alarms_memory_used_watermark == 1 or rabbitmq_alarms_free_disk_space_watermark == 1)
         for: 1m
         labels: {severity: critical, service: rabbitmq}
         annotations:
@@ -39,3 +39,58 @@ groups:
         annotations:
           summary: "{{ $labels.queue }} of {{ $labels.vhost }} holds messages, and has not got shorter for an hour"
           runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#messagesold
+
+  - name: holdfast/rabbitmq/slow
+    interval: 1m
+    rules:
+      # Each running replica of a quorum queue reports its Raft term. RabbitMQ 4.2 has the second name.
+      - record: queue:rabbitmq_replicas:count
+        expr: count by (vhost, queue) (rabbitmq_detailed_raft_term_total{queue!=""} or rabbitmq_detailed_raft_term{queue!=""})
+
+      - alert: QueueQuorumLost
+        expr: queue:rabbitmq_replicas:count <= max_over_time(queue:rabbitmq_replicas:count[1d]) / 2
+        for: 2m
+        labels: {severity: critical, service: rabbitmq}
+        annotations:
+          summary: "The quorum queue {{ $labels.queue }} in {{ $labels.vhost }} has lost the majority of its replicas"
+          runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#queuequorumlost
+
+      # Only a queue's leader reports its length. The leader is remembered while it is down, so a deleted queue is forgotten.
+      - record: queue:rabbitmq_leader:last
+        expr: >-
+          group by (vhost, queue, host) (rabbitmq_detailed_queue_messages_ready{queue!~"amq[.]gen-.*"})
+          or on (vhost, queue) (queue:rabbitmq_leader:last and on (host) up{job="rabbitmq/queues"} == 0)
+
+      - alert: QueueUnavailable
+        expr: queue:rabbitmq_leader:last unless on (vhost, queue) rabbitmq_detailed_queue_messages_ready
+        for: 5m
+        labels: {severity: warning, service: rabbitmq}
+        annotations:
+          summary: "The queue {{ $labels.queue }} in {{ $labels.vhost }} has had no leader since {{ $labels.host }} went down"
+          runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#queueunavailable
+
+      - alert: RabbitmqPartitioned
+        expr: max by (host, zone) (rabbitmq_unreachable_cluster_peers_count) > 0 unless on () up{job="rabbitmq/server"} == 0
+        for: 5m
+        labels: {severity: warning, service: rabbitmq}
+        annotations:
+          summary: "RabbitMQ on {{ $labels.host }} cannot reach {{ $value }} of its peers"
+          runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#rabbitmqpartitioned
+
+      - alert: ShovelStopped
+        expr: sum by (host, zone) (rabbitmq_shovel_dynamic{status!="running"} or rabbitmq_shovel_static{status!="running"}) > 0
+        for: 5m
+        labels: {severity: warning, service: rabbitmq}
+        annotations:
+          summary: "Shovels on {{ $labels.host }} are not running"
+          runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#shovelstopped
+
+      - alert: MetricsMissing
+        expr: >-
+          up{job="rabbitmq/server"} == 1
+          unless on (host) (rabbitmq_alarms_memory_used_watermark and rabbitmq_alarms_free_disk_space_watermark)
+        for: 10m
+        labels: {severity: warning, service: rabbitmq}
+        annotations:
+          summary: "{{ $labels.job }} on {{ $labels.host }} responds, but alarm metrics are missing"
+          runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#metricsmissing
