@@ -28,6 +28,7 @@
         ca: /etc/holdfast/ca.crt
         queries: "{{ dashboards_found | map(attribute='panels') | flatten | map(attribute='query') | unique }}"
         hours: "{{ dashboards_hours | default(6) }}"
+        trim: true
       vars:
         own: "{{ lookup('holdfast.platform.hosts', 'prometheus') | selectattr('name', 'equalto', inventory_hostname) }}"
       register: dashboards_asked

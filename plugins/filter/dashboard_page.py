@@ -78,8 +78,9 @@ def dashboard_page(
 
 
 def _figures(answered: Mapping[str, Any]) -> int:
+    """Return the seconds that all series cover together. The step is shorter for a server with less history."""
     lines = [one["values"] for answer in answered["answers"].values() for one in answer["series"]]
-    return sum(value is not None for values in lines for value in values)
+    return int(answered["step"]) * sum(value is not None for values in lines for value in values)
 
 
 class FilterModule:

@@ -36,6 +36,11 @@ options:
     description: How far to look back.
     type: float
     default: 6
+  trim:
+    description: Whether to start at the oldest data if Prometheus has less than O(hours) of them.
+    type: bool
+    default: false
+    version_added: 0.2.0
   points:
     description: How many values a series has at most.
     type: int
@@ -79,7 +84,6 @@ answers:
   sample: {up: {series: [{labels: {host: data-a1}, values: [1, null, 1]}], more: 0, problem: ""}}
 """
 
-import math
 import time
 from typing import Any
 from urllib.parse import urlencode
@@ -88,10 +92,7 @@ from ansible.module_utils.basic import AnsibleModule
 
 from ansible_collections.holdfast.platform.plugins.module_utils._cluster.rest import AbsentError, Client, FailedError
 from ansible_collections.holdfast.platform.plugins.module_utils._prometheus.access import ACCESS
-from ansible_collections.holdfast.platform.plugins.module_utils._prometheus.course import course, highest
-
-#: As often as Prometheus asks.
-STEP = 15
+from ansible_collections.holdfast.platform.plugins.module_utils._prometheus.course import course, grid, highest, since
 
 
 def main() -> None:
@@ -101,6 +102,7 @@ def main() -> None:
             **ACCESS,
             "queries": {"type": "list", "elements": "str", "required": True},
             "hours": {"type": "float", "default": 6},
+            "trim": {"type": "bool", "default": False},
             "points": {"type": "int", "default": 360},
             "limit": {"type": "int", "default": 40},
         },
@@ -110,22 +112,26 @@ def main() -> None:
     if given["hours"] <= 0 or given["points"] < 2:
         module.fail_json(msg="hours, points: give a time to look back, and at least two points")
     client = Client([given["url"]], ca_path=given["ca"], username=given["user"], password=given["password"])
-    step = max(STEP, math.ceil(given["hours"] * 3600 / given["points"]))
-    count = int(given["hours"] * 3600 / step) + 1
-    start = int(time.time()) - (count - 1) * step
+    now, seconds = int(time.time()), given["hours"] * 3600
+    start, step, count = grid(now, seconds, given["points"])
+
+    def matrix(query: str) -> Any:
+        asked = {"query": query.replace("$zone", ".*"), "start": start, "end": now, "step": step}
+        return client.request(given["url"], f"/api/v1/query_range?{urlencode(asked)}", timeout=30)["data"]["result"]
 
     def ask(query: str) -> dict[str, Any]:
-        asked = {"query": query.replace("$zone", ".*"), "start": start, "end": start + (count - 1) * step, "step": step}
         try:
-            answer = client.request(given["url"], f"/api/v1/query_range?{urlencode(asked)}", timeout=30)
+            result = matrix(query)
         except FailedError as error:
             if error.status not in (400, 422):  # the expression's own fault
                 raise
             return {"series": [], "more": 0, "problem": str(error)}
-        series = course(answer["data"]["result"], start, step, count)
+        series = course(result, start, step, count)
         return {"series": highest(series, given["limit"]), "more": max(0, len(series) - given["limit"]), "problem": ""}
 
     try:
+        if given["trim"]:
+            start, step, count = grid(now, since(matrix("count(up)"), now, seconds, step), given["points"])
         answers = {query: ask(query) for query in given["queries"]}
     except (AbsentError, FailedError) as error:
         module.fail_json(msg=f"prometheus: {error}")

@@ -5,8 +5,25 @@
 
 from __future__ import annotations
 
+import math
 from collections.abc import Iterable, Mapping
 from typing import Any
+
+#: Seconds: the default scrape interval, and the shortest range that `since` leaves.
+STEP, SHORTEST = 15, 300
+
+
+def grid(now: int, seconds: float, points: int) -> tuple[int, int, int]:
+    """Return start, step and count of evenly spaced times that end now."""
+    step = max(STEP, math.ceil(seconds / points))
+    count = int(seconds / step) + 1
+    return now - (count - 1) * step, step, count
+
+
+def since(matrix: Iterable[Mapping[str, Any]], now: int, seconds: float, step: int) -> float:
+    """Shorten a range so that it begins just before the first sample. matrix: a query's result over the whole range."""
+    first = min((float(one["values"][0][0]) for one in matrix), default=now)
+    return min(seconds, max(SHORTEST, now - first + step))
 
 
 def course(matrix: Iterable[Mapping[str, Any]], start: int, step: int, count: int) -> list[dict[str, Any]]:

@@ -64,7 +64,7 @@ function draw(panel, place) {
     scales: {y: {range: (_, low, high) => [Math.min(low, 0), panel.unit === "share" && high <= 1 ? 1 : high * 1.1 || 1]}},
     legend: {markers: {fill: (_, number) => colour(panel.lines[number - 1].name)}},
     axes: [
-      {...axis, values: (_, found) => found.map((time, number) => hour(time) + (!number || time % 86400 === 0 ? `\n${day(time)}` : ""))},
+      {...axis, incrs: steps.seconds.filter(step => step >= 60), values: (_, found) => found.map((time, number) => hour(time) + (!number || time % 86400 === 0 ? `\n${day(time)}` : ""))},
       {...axis, size: 68, values: (_, found) => found.map(say), ...(steps[panel.unit] && {incrs: steps[panel.unit]})},
     ],
     series: [{}, ...panel.lines.map(line => ({

@@ -5,6 +5,8 @@
 
 from __future__ import annotations
 
+import pytest
+
 from ansible_collections.holdfast.platform.plugins.module_utils._prometheus import course
 
 
@@ -21,3 +23,11 @@ def test_the_highest_stay() -> None:
     lines: list[list[float | None]] = [[1, 2], [None, 9], [5, 0]]
     series = [{"labels": {}, "values": values} for values in lines]
     assert [one["values"] for one in course.highest(series, 2)] == [[None, 9], [5, 0]]
+
+
+@pytest.mark.parametrize(("ages", "seconds"), [([1200], 1260), ([30], 300), ([], 300), ([21600], 21600)])
+def test_a_young_server_gets_a_shorter_range(ages: list[int], seconds: int) -> None:
+    matrix = [{"values": [[100_000 - age, "1"]]} for age in ages]
+    assert course.since(matrix, 100_000, 21600, 60) == seconds
+    start, step, count = course.grid(100_000, seconds, 360)
+    assert (start, start + (count - 1) * step) == (100_000 - seconds, 100_000)

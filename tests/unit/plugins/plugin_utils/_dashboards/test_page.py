@@ -65,3 +65,11 @@ def test_a_browser_draws_every_panel_and_takes_texts_for_texts(tmp_path: Path) -
 def test_nobody_answered() -> None:
     with pytest.raises(Exception, match="no Prometheus gave figures: timed out; no reason given"):
         dashboard_page([{"msg": "timed out"}, {}], [], HOSTS, "north")
+
+
+def test_the_server_with_the_longest_history_is_shown() -> None:
+    """A new server has more points, at a shorter step."""
+    dashboards = [{"name": "x", "title": "X", "panels": [{"query": "up"}]}]
+    young, old = answered(["up"], 1) | {"step": 15}, answered(["up"], 1)
+    old["answers"]["up"]["series"][0]["values"][0] = None
+    assert '"step":60' in dashboard_page([young, old], dashboards, HOSTS, "north")
