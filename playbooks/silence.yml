@@ -18,8 +18,9 @@
       run_once: true
       vars: &vars
         silenced_labels: >-
-          {{ {'host': silence_host | default(''), 'zone': silence_zone | default(''), 'service': silence_service | default('')}
-          | dict2items | selectattr('value') | items2dict }}
+          {{ lookup('holdfast.platform.silence_labels',
+          {'host': silence_host | default(''), 'zone': silence_zone | default(''), 'service': silence_service | default('')},
+          check=silence_state | default('') != 'absent') }}
 
     - name: Tell the Alertmanagers
       ansible.builtin.import_role:

@@ -40,14 +40,22 @@ _value:
 """
 
 import json
-from collections.abc import Callable, Iterable, Mapping
+from collections.abc import Callable, Mapping, Sequence
 from typing import Any
+
+from ansible.errors import AnsibleFilterError
 
 from ansible_collections.holdfast.platform.plugins.plugin_utils._dashboards.grafana import dashboard
 
 
-def grafana_dashboards(dashboards: Iterable[Mapping[str, Any]], directory: str) -> dict[str, dict[str, str]]:
-    """Make the files."""
+def grafana_dashboards(dashboards: Sequence[Mapping[str, Any]], directory: str) -> dict[str, dict[str, str]]:
+    """Make the files. Raises AnsibleFilterError for a dashboard in another format."""
+    for number, one in enumerate(dashboards):
+        if not {"name", "title", "panels"} <= one.keys():
+            raise AnsibleFilterError(
+                f"grafana_dashboards[{number}]: needs name, title and panels; for a dashboard that Grafana exported, "
+                "save the JSON and name the file in grafana_dashboard_files"
+            )
     return {
         f"{directory}/{one['name']}.json": {"effect": "none", "content": f"{json.dumps(dashboard(one), indent=1)}\n"}
         for one in dashboards

@@ -13,6 +13,8 @@ author: [Holdfast founders (@holdfast)]
 description:
   - Reads C(meta/alerts.yml) beside the descriptor of each service that has hosts in this inventory. It is a file of
     rules as Prometheus reads it. Nothing in it is taken for a template of Ansible.
+  - The file may also be called C(meta/alerts.yaml), and may hold PrometheusRule objects.
+  - Adds a group that records the virtual IP of each keepalived host as C(holdfast_virtual_ip_info).
 options:
   _terms:
     description: None is taken.
@@ -38,6 +40,7 @@ _raw:
 from collections.abc import Sequence
 from typing import Any
 
+from ansible_collections.holdfast.platform.plugins.plugin_utils._monitoring.rules import virtual_ips
 from ansible_collections.holdfast.platform.plugins.plugin_utils._services import metrics
 from ansible_collections.holdfast.platform.plugins.plugin_utils._services.catalogue import Catalogue, Service
 from ansible_collections.holdfast.platform.plugins.plugin_utils._site.inventory import Inventory
@@ -49,6 +52,7 @@ class LookupModule(SiteLookup):
 
     about = "the rules"
 
-    def found(self, services: Sequence[Service], catalogue: Catalogue, inventory: Inventory) -> list[Any]:  # noqa: ARG002 - the interface
+    def found(self, services: Sequence[Service], catalogue: Catalogue, inventory: Inventory) -> list[Any]:
         """Make the list of groups."""
-        return metrics.rules(services)
+        hosts = [host["name"] for host in inventory.hosts("keepalived", catalogue)]
+        return metrics.rules(services) + virtual_ips(inventory.settings(hosts, "keepalived_address"))

@@ -14,6 +14,7 @@ KINDS = (
     "etcd",
     "kubernetes",
     "postgresql",
+    "prometheus",
     "rabbitmq",
     "redis",
     "redis_shards",
@@ -42,6 +43,10 @@ def get(kind: str) -> Callable[..., Any]:
         from ansible_collections.holdfast.platform.plugins.module_utils._postgresql import guard as postgresql
 
         return postgresql.GUARDS[kind]
+    if kind in ["prometheus"]:
+        from ansible_collections.holdfast.platform.plugins.module_utils._prometheus import guard as prometheus
+
+        return prometheus.GUARDS[kind]
     if kind in ["rabbitmq"]:
         from ansible_collections.holdfast.platform.plugins.module_utils._rabbitmq import guard as rabbitmq
 

@@ -12,7 +12,7 @@ from ansible_collections.holdfast.platform.plugins.plugin_utils._services.catalo
 from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems import InvalidError, read, structure
 
 #: Beside the descriptor.
-FILE = "meta/dashboard.yml"
+FILES = ("meta/dashboard.yml", "meta/dashboard.yaml")
 #: Stands in queries for the zones that a reader has chosen, as Grafana has it.
 ZONE = "$zone"
 
@@ -27,8 +27,8 @@ def dashboards(services: Iterable[Service]) -> list[dict[str, Any]]:
     """
     found, site = [], []
     for service in sorted(services, key=lambda service: (not service.scrapes, not service.everywhere)):
-        file = service.directory / FILE
-        if not file.is_file():
+        file = next((path for name in FILES if (path := service.directory / name).is_file()), None)
+        if file is None:
             continue
         document = read(file)
         if problems := structure(document, "dashboard", str(file)):

@@ -9,11 +9,11 @@ from collections.abc import Callable, Iterable, Mapping, Sequence
 from typing import Any
 from urllib.parse import parse_qs
 
+from ansible_collections.holdfast.platform.plugins.plugin_utils._monitoring.rules import Group, groups
 from ansible_collections.holdfast.platform.plugins.plugin_utils._services.catalogue import Catalogue, Service
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems import read
 
-#: A file of rules as Prometheus reads it, beside the descriptor.
-RULES = "meta/alerts.yml"
+#: Rule files beside the descriptor.
+RULES = ("meta/alerts.yml", "meta/alerts.yaml")
 
 
 def jobs(
@@ -49,10 +49,10 @@ def jobs(
     return found
 
 
-def rules(services: Iterable[Service]) -> list[dict[str, Any]]:
+def rules(services: Iterable[Service]) -> list[Group]:
     """Return the groups of rules that the services bring.
 
-    :raises InvalidError: a file is no YAML.
+    :raises InvalidError: a file is no rule file.
     """
-    files = [service.directory / RULES for service in services]
-    return [group for file in files if file.is_file() for group in read(file).get("groups", ())]
+    files = [service.directory / name for service in services for name in RULES]
+    return [group for file in files if file.is_file() for group in groups(file)]

@@ -18,6 +18,15 @@ alertmanager_receivers: []
 # Routes to other receivers, as Alertmanager writes them; the first that fits counts.
 alertmanager_routes: []
 
+# Named time intervals, as in Alertmanager's `time_intervals`, for the `active_time_intervals` and `mute_time_intervals` of routes.
+alertmanager_time_intervals: []
+
+# Notification templates, as paths or glob patterns relative to the inventory. The files are copied unchanged.
+alertmanager_template_files: []
+
+# Notification templates that are already on the hosts, as in Alertmanager's `templates`.
+alertmanager_templates: []
+
 # Receiver that is told every minute or two that alerts get through. One that calls a person when this stops watches the watchers.
 alertmanager_heartbeat: ""
 

@@ -27,6 +27,22 @@ argument_specs:
         type: list
         elements: dict
         default: []
+      alertmanager_time_intervals:
+        description: Named time intervals, as in Alertmanager's `time_intervals`, for the `active_time_intervals` and `mute_time_intervals`
+          of routes.
+        type: list
+        elements: dict
+        default: []
+      alertmanager_template_files:
+        description: Notification templates, as paths or glob patterns relative to the inventory. The files are copied unchanged.
+        type: list
+        elements: str
+        default: []
+      alertmanager_templates:
+        description: Notification templates that are already on the hosts, as in Alertmanager's `templates`.
+        type: list
+        elements: str
+        default: []
       alertmanager_heartbeat:
         description: Receiver that is told every minute or two that alerts get through. One that calls a person when this
           stops watches the watchers.

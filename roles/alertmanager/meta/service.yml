@@ -16,4 +16,8 @@ certificates:
 metrics: {port: web, login: {user: admin, secret: web}}
 probe: {port: web, path: /-/ready}
 logs: {units: [prometheus-alertmanager.service]}
+types:
+  alertmanager_group_wait: {type: duration, allow: [0]}
+  alertmanager_group_interval: {type: duration, min: 1s}
+  alertmanager_repeat_interval: {type: duration, min: 1s}
 verbs: [main, verify]

@@ -1,4 +1,10 @@
 ---
+- name: Check the names of receivers, time intervals and templates
+  ansible.builtin.assert:
+    that: __alertmanager_problems | length == 0
+    fail_msg: "{{ __alertmanager_problems | join('\n') }}"
+    quiet: true
+
 - name: Install the packages
   holdfast.platform.packages:
     names: "{{ __alertmanager_packages }}"
@@ -13,13 +19,23 @@
   holdfast.platform.bundle:
     name: alertmanager
     defaults: {unit: "{{ __alertmanager_unit }}", effect: reload}
-    files: "{{ __alertmanager_files }}"
+    files: "{{ __alertmanager_files | combine(__alertmanager_template_files) }}"
     validate:
       - [amtool, check-config, /etc/prometheus/alertmanager.yml]
   register: __alertmanager_bundle
 
-- name: Run it
+# New and stopped members start first: the others may only restart while these serve.
+- name: Check whether Alertmanager is running
   holdfast.platform.member:
+    service: alertmanager
+    units: ["{{ __alertmanager_unit }}"]
+  check_mode: true
+  changed_when: false
+  when: "'restart' in __alertmanager_bundle.effects.values()"
+  register: __alertmanager_pending
+
+- name: Start Alertmanager
+  holdfast.platform.member: &member
     service: alertmanager
     units: ["{{ __alertmanager_unit }}"]
     effects: "{{ __alertmanager_bundle.effects }}"
@@ -29,3 +45,11 @@
       ca: "{{ __alertmanager_pki }}/ca.crt"
       user: "{{ __alertmanager_user }}"
       password: "{{ __alertmanager_password }}"
+  when: __alertmanager_stopped
+
+- name: Reload or restart Alertmanager, one member at a time
+  holdfast.platform.member:
+    <<: *member
+    guard: "{{ __alertmanager_guard }}"
+  when: not __alertmanager_stopped
+  throttle: 1

@@ -34,6 +34,15 @@ __alertmanager_files:
   /etc/holdfast/alertmanager/client.yml:
     {mode: "0600", unit: null, effect: none, content: "{{ lookup('ansible.builtin.template', __alertmanager_common ~ 'client.yml.j2') }}"}
 
+__alertmanager_template_files: >-
+  {{ query('holdfast.platform.documents', alertmanager_template_files | holdfast.platform.listed, format='text', variable='alertmanager_template_files')
+  | holdfast.platform.alertmanager_template_files('/etc/holdfast/alertmanager/templates') }}
+
+# Templates that are only on the hosts may define any name.
+__alertmanager_problems: >-
+  {{ alertmanager_receivers | holdfast.platform.alertmanager_problems(alertmanager_routes, alertmanager_time_intervals, alertmanager_heartbeat,
+  none if alertmanager_templates | holdfast.platform.listed else __alertmanager_template_files.values() | map(attribute='content') | list) }}
+
 # What nobody wants to be told has a receiver without any means.
 __alertmanager_receivers: "{{ [{'name': 'nobody'}] + alertmanager_receivers }}"
 __alertmanager_config:
@@ -41,12 +50,14 @@ __alertmanager_config:
   route:
     receiver: "{{ (alertmanager_receivers | map(attribute='name') | reject('equalto', alertmanager_heartbeat) | list + ['nobody']) | first }}"
     group_by: "{{ alertmanager_group_by | holdfast.platform.listed }}"
-    group_wait: "{{ alertmanager_group_wait }}"
-    group_interval: "{{ alertmanager_group_interval }}"
-    repeat_interval: "{{ alertmanager_repeat_interval }}"
+    group_wait: "{{ alertmanager_group_wait | holdfast.platform.typed('alertmanager_group_wait') }}"
+    group_interval: "{{ alertmanager_group_interval | holdfast.platform.typed('alertmanager_group_interval') }}"
+    repeat_interval: "{{ alertmanager_repeat_interval | holdfast.platform.typed('alertmanager_repeat_interval') }}"
     routes: "{{ [__alertmanager_watchdog] + alertmanager_routes }}"
   inhibit_rules: "{{ __alertmanager_inhibit_rules + alertmanager_inhibit_rules }}"
   receivers: "{{ __alertmanager_receivers }}"
+  time_intervals: "{{ alertmanager_time_intervals }}"
+  templates: "{{ __alertmanager_template_files | list + alertmanager_templates | holdfast.platform.listed }}"
 __alertmanager_watchdog:
   receiver: "{{ alertmanager_heartbeat or 'nobody' }}"
   matchers: [alertname="Watchdog"]
@@ -57,6 +68,12 @@ __alertmanager_inhibit_rules:
   - {source_matchers: [alertname="ZoneDown"], target_matchers: ['alertname=~"HostDown|MemberDown|EndpointDown"'], equal: [zone]}
   - {source_matchers: [alertname="HostDown"], target_matchers: ['alertname=~"MemberDown|EndpointDown"'], equal: [host]}
   - {source_matchers: [alertname="MemberDown"], target_matchers: [alertname="EndpointDown"], equal: [service, host]}
+  - {source_matchers: [alertname="RabbitmqMajorityLost"], target_matchers: ['alertname=~"QueueQuorumLost|QueueUnavailable"']}
   - source_matchers: [alertname="ErrorBudgetBurns", severity="critical"]
     target_matchers: [alertname="ErrorBudgetBurns", severity="warning"]
     equal: [service]
+
+__alertmanager_stopped: "{{ 'start ' ~ __alertmanager_unit in __alertmanager_pending.steps | default([]) }}"
+__alertmanager_guard: >-
+  {{ lookup('holdfast.platform.guard', 'alertmanager', lock=false)
+  | combine({'kind': 'prometheus', 'access': {'user': __alertmanager_user, 'password': __alertmanager_password}}, recursive=true) }}

@@ -8,6 +8,12 @@ grafana_prometheus: "{{ lookup('holdfast.platform.hosts', 'prometheus') }}"
 # Dashboards, as P(holdfast.platform.dashboards#lookup) gives them.
 grafana_dashboards: "{{ lookup('holdfast.platform.dashboards') }}"
 
+# Dashboards that Grafana exported as JSON, as paths or glob patterns relative to the inventory.
+grafana_dashboard_files: []
+
+# The Grafana folder for the dashboards of `grafana_dashboard_files`.
+grafana_dashboard_folder: Imported
+
 # Further settings of grafana.ini, by section: how people log in, who sends mail.
 grafana_settings: {}
 

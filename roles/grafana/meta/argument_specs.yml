@@ -17,6 +17,15 @@ argument_specs:
           the site.
         type: list
         elements: dict
+      grafana_dashboard_files:
+        description: Dashboards that Grafana exported as JSON, as paths or glob patterns relative to the inventory.
+        type: list
+        elements: str
+        default: []
+      grafana_dashboard_folder:
+        description: The Grafana folder for the dashboards of `grafana_dashboard_files`.
+        type: str
+        default: Imported
       grafana_settings:
         description: 'Further settings of grafana.ini, by section: how people log in, who sends mail.'
         type: dict

@@ -2,11 +2,11 @@
 # What the rest of the house knows of Grafana.
 tier: ops
 kind: stateless
-after: [prometheus]
+after: [base]
 ports:
   web: {number: 3000}
 flows:
-  - {from: admin, to: web}
+  - {from: [admin, grafana], to: web}       # members check each other before a restart
 secrets:
   admin: {length: 32, rotation: replace}       # what people log in with, as `admin`
   key: {length: 32, rotation: none}            # what Grafana encrypts passwords of data sources with

@@ -18,13 +18,31 @@
       - [promtool, check, rules, /etc/holdfast/grafana/queries.yml]
   register: __grafana_bundle
 
-- name: Run the server
+# New and stopped members start first: the others may only restart while these serve.
+- name: Check whether Grafana is running
   holdfast.platform.member:
+    service: grafana
+    units: ["{{ __grafana_unit }}"]
+  check_mode: true
+  changed_when: false
+  when: "'restart' in __grafana_bundle.effects.values()"
+  register: __grafana_pending
+
+- name: Start Grafana
+  holdfast.platform.member: &member
     service: grafana
     units: ["{{ __grafana_unit }}"]
     effects: "{{ __grafana_bundle.effects }}"
     bundles: [grafana]
     ready: {url: "{{ __grafana_url }}/api/health", ca: "{{ __grafana_pki }}/ca.crt"}
+  when: __grafana_stopped
+
+- name: Reload or restart Grafana, one member at a time
+  holdfast.platform.member:
+    <<: *member
+    guard: "{{ __grafana_guard }}"
+  when: not __grafana_stopped
+  throttle: 1
 
 - name: Let the teams see their folders
   holdfast.platform.grafana_teams:

@@ -1,10 +1,15 @@
 ---
 __grafana_unit: grafana-server.service
 __grafana_pki: /etc/holdfast/pki/grafana
-__grafana_self: "{{ lookup('holdfast.platform.hosts', 'grafana') | selectattr('name', 'equalto', inventory_hostname) | first }}"
+__grafana_members: "{{ lookup('holdfast.platform.hosts', 'grafana') }}"
+__grafana_self: "{{ __grafana_members | selectattr('name', 'equalto', inventory_hostname) | first }}"
 __grafana_url: "{{ [__grafana_self] | holdfast.platform.endpoints(grafana_port) | first }}"
 
-__grafana_files: "{{ __grafana_settled | combine(grafana_dashboards | holdfast.platform.grafana_dashboards('/etc/holdfast/grafana/dashboards')) }}"
+__grafana_files: >-
+  {{ __grafana_settled | combine(grafana_dashboards | holdfast.platform.grafana_dashboards('/etc/holdfast/grafana/dashboards'), __grafana_imported) }}
+__grafana_imported: >-
+  {{ query('holdfast.platform.documents', grafana_dashboard_files | holdfast.platform.listed, variable='grafana_dashboard_files')
+  | holdfast.platform.grafana_dashboard_files('/etc/holdfast/grafana/imported', 'prometheus-' ~ grafana_prometheus[0].name | default('')) }}
 __grafana_settled:
   /etc/systemd/system/grafana-server.service.d/*: {effect: none}      # counts from the next start on
   /etc/grafana/grafana.ini: {group: grafana, mode: "0640"}
@@ -13,7 +18,6 @@ __grafana_settled:
   /etc/holdfast/grafana/key: {group: grafana, mode: "0640", content: "{{ lookup('holdfast.platform.secret', 'grafana/key') }}"}
   /etc/holdfast/grafana/queries.yml: {unit: null, effect: none}       # for promtool alone
 
-__grafana_config: "{{ __grafana_own | combine(grafana_settings, recursive=true) }}"
 __grafana_own:
   paths: {data: /var/lib/grafana, logs: /var/log/grafana, plugins: /var/lib/grafana/plugins, provisioning: /etc/grafana/provisioning}
   server:
@@ -35,3 +39,13 @@ __grafana_own:
   analytics: {reporting_enabled: false, check_for_updates: false, check_for_plugin_updates: false}
   plugins: {preinstall_disabled: true}
   news: {news_feed_enabled: false}
+
+__grafana_stopped: "{{ 'start ' ~ __grafana_unit in __grafana_pending.steps | default([]) }}"
+# Not from the lookup `guard`, which needs a client certificate: Grafana has none, and asks for none.
+__grafana_guard:
+  kind: replicas
+  name: "{{ inventory_hostname }}"
+  members: >-
+    {{ dict(__grafana_members | map(attribute='name')
+    | zip(__grafana_members | holdfast.platform.endpoints(grafana_port) | map('regex_replace', '$', '/api/health'))) }}
+  access: {ca: "{{ __grafana_pki }}/ca.crt", certificate: "{{ __grafana_pki }}/grafana.crt", key: "{{ __grafana_pki }}/grafana.key"}

@@ -13,6 +13,15 @@ __node_exporter_options:
   # Where Holdfast's own programs leave their figures: copies, the ends of certificates.
   - --collector.textfile.directory=/var/lib/holdfast/*/metrics
 
+# The exporter refuses a flag that is given twice, so these yield to `node_exporter_options`.
+__node_exporter_given: "{{ node_exporter_options | holdfast.platform.listed | join(' ') }}"
+__node_exporter_flags: >-
+  {{ ([] if __node_exporter_given is search('collector.filesystem.(ignored-)?mount-points') else [__node_exporter_mounts])
+  + (['--collector.netdev.address-info'] if __node_exporter_virtual_ip and 'netdev.address-info' not in __node_exporter_given else []) }}
+# Debian's default also excludes /mnt, where data disks often are.
+__node_exporter_mounts: --collector.filesystem.mount-points-exclude=^/(dev|proc|run|sys|media|var/lib/docker/.+|var/lib/containers/storage/.+)($|/)
+__node_exporter_virtual_ip: "{{ inventory_hostname in lookup('holdfast.platform.hosts', 'keepalived') | map(attribute='name') }}"
+
 __node_exporter_files:
   /etc/systemd/system/prometheus-node-exporter.service.d/*: {effect: none}      # counts from the next start on
   /etc/holdfast/node_exporter/web.yml: {effect: none}      # read anew for each connection

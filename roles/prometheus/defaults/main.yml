@@ -9,7 +9,7 @@ prometheus_port: "{{ lookup('holdfast.platform.port', 'prometheus', 'web') }}"
 
 # Data
 # ----
-# How long data are kept, and how much of them: what is reached first counts.
+# How long data are kept, and how much of them: what is reached first counts. Both need a unit; 0 switches that limit off.
 prometheus_retention_time: 15d
 prometheus_retention_size: 20G
 
@@ -34,6 +34,12 @@ prometheus_rules: "{{ lookup('holdfast.platform.alert_rules') }}"
 
 # Groups of your own. Mark their templates as `!unsafe`: they are Prometheus', not Ansible's.
 prometheus_extra_rules: []
+
+# Rule files or PrometheusRule objects, as paths or glob patterns relative to the inventory. Their templates are left alone.
+prometheus_rule_files: []
+
+# URL of your copy of docs/operations/alerts.md, which the alerts link to. Empty removes the links.
+prometheus_runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md
 
 # Alertmanagers beside those of the site, as entries of Prometheus' own `alertmanagers`.
 prometheus_extra_alertmanagers: []

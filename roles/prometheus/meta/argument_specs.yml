@@ -13,12 +13,12 @@ argument_specs:
         type: int
         default: 9090
       prometheus_retention_time:
-        description: How long data are kept.
+        description: How long data are kept, with a unit, such as 90d. At least 2h.
         type: str
         default: 15d
       prometheus_retention_size:
-        description: How much disk the data may take; the oldest go first.
-        type: bytes
+        description: How much disk the data may take; the oldest go first. At least 256MB, or 0 for no limit.
+        type: raw
         default: 20G
       prometheus_remote_write:
         description: Servers that get a copy of all data, as entries of Prometheus' own remote_write.
@@ -48,6 +48,16 @@ argument_specs:
         type: list
         elements: dict
         default: []
+      prometheus_rule_files:
+        description: Rule files or PrometheusRule objects, as paths or glob patterns relative to the inventory. Their templates
+          are left alone.
+        type: list
+        elements: str
+        default: []
+      prometheus_runbook_url:
+        description: URL of your copy of docs/operations/alerts.md, which the alerts link to. Empty removes the links.
+        type: str
+        default: https://example.org/holdfast/platform/docs/operations/alerts.md
       prometheus_extra_alertmanagers:
         description: Alertmanagers beside those of the site, as entries of Prometheus' own alertmanagers.
         type: list

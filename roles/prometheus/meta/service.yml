@@ -16,4 +16,9 @@ connects: {alertmanager: web}
 reads: [alertmanager/web]
 metrics: {port: web, login: {user: admin, secret: web}}
 probe: {port: web, path: /-/ready}
+types:
+  prometheus_interval: {type: duration, min: 1s}
+  prometheus_retention_time: {type: duration, min: 2h, allow: [0, 0s, 0d]}       # a block covers 2 hours
+  prometheus_retention_size: {type: size, unit: B, min: 256MB, allow: [0]}       # the write-ahead log counts, in segments of 128 MB
+last: [main]       # or it would alert on services that the run has not installed yet
 verbs: [main, verify]

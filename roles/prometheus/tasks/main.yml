@@ -12,14 +12,24 @@
   holdfast.platform.bundle:
     name: prometheus
     defaults: {unit: "{{ __prometheus_unit }}", effect: reload}
-    files: "{{ __prometheus_files }}"
+    files: "{{ __prometheus_files | combine(__prometheus_rule_files) }}"
     validate:
       - [promtool, check, config, /etc/prometheus/prometheus.yml]
       - [promtool, check, web-config, /etc/holdfast/prometheus/web.yml]
   register: __prometheus_bundle
 
-- name: Run the server
+# New and stopped members start first: the others may only restart while these serve.
+- name: Check whether Prometheus is running
   holdfast.platform.member:
+    service: prometheus
+    units: ["{{ __prometheus_unit }}"]
+  check_mode: true
+  changed_when: false
+  when: "'restart' in __prometheus_bundle.effects.values()"
+  register: __prometheus_pending
+
+- name: Start Prometheus
+  holdfast.platform.member: &member
     service: prometheus
     units: ["{{ __prometheus_unit }}"]
     effects: "{{ __prometheus_bundle.effects }}"
@@ -29,6 +39,14 @@
       ca: "{{ __prometheus_pki }}/ca.crt"
       user: "{{ __prometheus_user }}"
       password: "{{ __prometheus_password }}"
+  when: __prometheus_stopped
+
+- name: Reload or restart Prometheus, one member at a time
+  holdfast.platform.member:
+    <<: *member
+    guard: "{{ __prometheus_guard }}"
+  when: not __prometheus_stopped
+  throttle: 1
 
 - name: Give it the controller's figures
   ansible.builtin.import_role:

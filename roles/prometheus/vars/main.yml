@@ -8,8 +8,14 @@ __prometheus_options:
   - "--web.listen-address={{ __prometheus_self.address }}:{{ prometheus_port }}"
   - --web.config.file=/etc/holdfast/prometheus/web.yml
   - "--web.external-url=https://{{ __prometheus_self.fqdn }}:{{ prometheus_port }}/"
-  - "--storage.tsdb.retention.time={{ prometheus_retention_time }}"
-  - "--storage.tsdb.retention.size={{ prometheus_retention_size | string | upper | regex_replace('[^0-9.KMGT]', '') }}B"
+  - "--storage.tsdb.retention.time={{ prometheus_retention_time | holdfast.platform.typed('prometheus_retention_time') }}"
+  - "--storage.tsdb.retention.size={{ __prometheus_bytes ~ 'B' if __prometheus_bytes % 2 ** 30 else (__prometheus_bytes // 2 ** 30) ~ 'GB' }}"
+__prometheus_bytes: "{{ prometheus_retention_size | holdfast.platform.typed('prometheus_retention_size') }}"
+__prometheus_interval: "{{ prometheus_interval | holdfast.platform.typed('prometheus_interval') }}"
+
+__prometheus_rule_files: >-
+  {{ query('holdfast.platform.documents', prometheus_rule_files | holdfast.platform.listed, format='text', variable='prometheus_rule_files')
+  | holdfast.platform.prometheus_rule_files('/etc/holdfast/prometheus/rules') }}
 
 # What people and programs log in with. The name alternates with the password, so that both are good in the middle of a rotation.
 __prometheus_user: "{{ lookup('holdfast.platform.user', 'prometheus/web', 'admin') }}"
@@ -43,3 +49,8 @@ __prometheus_probes: "{{ lookup('holdfast.platform.probes') }}"
 # The hosts of each job, by name.
 __prometheus_wanted: >-
   {{ dict(prometheus_jobs | map(attribute='job') | zip(prometheus_jobs | map(attribute='hosts') | map('map', attribute='name') | map('list'))) }}
+
+__prometheus_stopped: "{{ 'start ' ~ __prometheus_unit in __prometheus_pending.steps | default([]) }}"
+__prometheus_guard: >-
+  {{ lookup('holdfast.platform.guard', 'prometheus', lock=false)
+  | combine({'kind': 'prometheus', 'access': {'user': __prometheus_user, 'password': __prometheus_password}}, recursive=true) }}

@@ -21,14 +21,22 @@ pytestmark = pytest.mark.ansible
 __all__ = ["promtool"]
 SERVICES = ("alertmanager", "backup_store", "etcd", "postgresql", "prometheus", "rabbitmq", "redis", "grafana")
 SOURCES = "etc/grafana/provisioning/datasources/holdfast.yml"
+PROVIDERS = "etc/grafana/provisioning/dashboards/holdfast.yml"
 QUERIES = "etc/holdfast/grafana/queries.yml"
 
 
 def test_the_files(tmp_path: Path, promtool: str) -> None:
-    shows = {name: f"{name}.j2" for name in ("etc/grafana/grafana.ini", SOURCES, QUERIES)}
+    shows = {name: f"{name}.j2" for name in ("etc/grafana/grafana.ini", SOURCES, QUERIES, PROVIDERS)}
     shows |= {"files": "{{ __grafana_files }}"}
     more = {"auth.ldap": {"enabled": True}, "server": {"enable_gzip": True}}
-    found = shown(tmp_path, "grafana", site(*SERVICES), shows, grafana_settings=more)
+    shows |= {"guard": "{{ __grafana_guard }}"}
+    export = {"title": "Shop", "panels": [{"datasource": "${DS}", "legendFormat": "{{host}}"}]}
+    inputs = {"__inputs": [{"name": "DS", "pluginId": "prometheus"}]}
+    (tmp_path / "shop.json").write_text(json.dumps(export | inputs), encoding="utf-8")
+    found = shown(
+        tmp_path, "grafana", site(*SERVICES), shows, grafana_settings=more, grafana_dashboard_files=["../*.json"]
+    )
+    assert found["guard"]["members"]["db2"] == "https://10.0.2.11:3000/api/health"
 
     settings = configparser.ConfigParser(interpolation=None)
     settings.read_string(found["etc/grafana/grafana.ini"])
@@ -43,6 +51,9 @@ def test_the_files(tmp_path: Path, promtool: str) -> None:
     assert len(secret) == 32
 
     files = found["files"]
+    directory = yaml.safe_load(found[PROVIDERS])["providers"][1]["options"]["path"]
+    imported = json.loads(files[f"{directory}/shop.json"]["content"])
+    assert imported["panels"] == [{"datasource": sources[0]["uid"], "legendFormat": "{{host}}"}]
     readable = {path: one for path, one in files.items() if one.get("mode", "0644") == "0644"}
     assert secret not in json.dumps(readable)
     home = settings["dashboards"]["default_home_dashboard_path"]

@@ -50,7 +50,7 @@ def test_who_wants_a_token_or_a_query_gets_it(tmp_path: Path) -> None:
     assert jobs["consul"]["authorization"]["credentials"]
     assert "basic_auth" not in jobs["consul"]
     assert "params" not in jobs["consul"]
-    assert jobs["rabbitmq/queues"]["params"] == {"family": ["queue_coarse_metrics"]}
+    assert jobs["rabbitmq/queues"]["params"] == {"family": ["queue_coarse_metrics", "ra_metrics"]}  # QueueQuorumLost
 
 
 def test_who_has_another_authority_is_known_by_it(tmp_path: Path) -> None:
@@ -87,11 +87,13 @@ def test_what_a_site_adds(tmp_path: Path) -> None:
         prometheus_extra_jobs=own,
         prometheus_remote_write=far,
         prometheus_extra_rules=rules,
+        prometheus_runbook_url="https://wiki.example.org/alerts",
     )
     assert config["scrape_configs"][-1:] == own
     assert config["remote_write"] == far
     assert "alerting" not in config
-    assert [group["name"] for group in alerts["groups"]] == ["node_exporter", "prometheus", "own"]
+    assert [one["name"] for one in alerts["groups"] if "/" not in one["name"]] == ["node_exporter", "prometheus", "own"]
+    assert alerts["groups"][0]["rules"][0]["annotations"]["runbook_url"] == "https://wiki.example.org/alerts#hostdown"
     assert "{{ $labels.host }}" in alerts["groups"][0]["rules"][0]["annotations"]["summary"]
 
 
@@ -138,9 +140,23 @@ def test_the_options_of_the_programs(tmp_path: Path) -> None:
     (options,) = files(
         tmp_path, "node_exporter", "etc/default/prometheus-node-exporter", node_exporter_options="--a, --b"
     )
-    assert options.splitlines()[1].endswith('/var/lib/holdfast/*/metrics --a --b"')
+    assert options.splitlines()[1].endswith(' --a --b"')
+    assert options.count("mount-points-exclude") == 1
     (options,) = files(tmp_path, "prometheus", "etc/default/prometheus", prometheus_retention_size="1.5 gb")
-    assert '--storage.tsdb.retention.size=1.5GB"' in options
+    assert f'--storage.tsdb.retention.size={3 << 29}B"' in options
+
+
+def test_no_flag_of_the_node_exporter_is_repeated(tmp_path: Path) -> None:
+    given = ["--collector.filesystem.mount-points-exclude=^/dev", "--collector.netdev.address-info"]
+    services = ("keepalived", "prometheus")
+    (options,) = files(
+        tmp_path,
+        "node_exporter",
+        "etc/default/prometheus-node-exporter",
+        services=services,
+        node_exporter_options=given,
+    )
+    assert options.splitlines()[1].endswith(f'/metrics {" ".join(given)}"')
 
 
 @pytest.mark.parametrize("watched", [True, False])

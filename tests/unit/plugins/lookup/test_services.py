@@ -37,7 +37,7 @@ TEMPLATES = {
     "no clients": "{{ lookup('holdfast.platform.clients', 'postgresql') }}",
     "guarded": "{{ lookup('holdfast.platform.guarded_packages') }}",
     "metrics": "{{ lookup('holdfast.platform.metrics') | map(attribute='job') }}",
-    "rules": "{{ lookup('holdfast.platform.alert_rules') | map(attribute='name') }}",
+    "rules": "{{ lookup('holdfast.platform.alert_rules') | map(attribute='name') | reject('search', '/') }}",
     "dashboards": "{{ lookup('holdfast.platform.dashboards') | map(attribute='name') }}",
 }
 SECRETS = {

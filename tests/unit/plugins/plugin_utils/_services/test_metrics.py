@@ -70,3 +70,23 @@ def test_rules(tmp_path: Path) -> None:
     catalogue = services_catalogue.load([tmp_path])
     assert services_metrics.rules(catalogue.placed(["shop", "till"])) == [{"name": "shop", "rules": []}]
     assert services_metrics.rules(catalogue.placed(["till"])) == []
+
+
+@pytest.mark.parametrize(
+    ("name", "text", "groups"),
+    [
+        ("alerts.yaml", "groups: [{name: shop}]", [{"name": "shop"}]),
+        ("alerts.yml", "{kind: PrometheusRule, spec: {groups: [{name: shop}]}}", [{"name": "shop"}]),
+        ("alerts.yml", "groups:\n# - name: shop", []),
+        ("alerts.yml", "# groups:", []),
+    ],
+)
+def test_forms_of_a_rule_file(tmp_path: Path, name: str, text: str, groups: list[Any]) -> None:
+    (tmp_path / "shop/meta").mkdir(parents=True)
+    (tmp_path / "shop/meta/service.yml").write_text("{tier: app, kind: stateless, verbs: [main]}", encoding="utf-8")
+    (tmp_path / "shop/meta" / name).write_text(text, encoding="utf-8")
+    assert services_metrics.rules(services_catalogue.load([tmp_path]).placed(["shop"])) == groups
+
+
+def test_prometheus_is_deployed_after_all_that_it_monitors() -> None:
+    assert services_catalogue.load().plays("main")[-1].name == "prometheus"

@@ -1,0 +1,97 @@
+# Copyright: (c) 2026, Holdfast contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Check the labels of a silence against the site."""
+
+from __future__ import annotations
+
+DOCUMENTATION = r"""
+name: silence_labels
+short_description: Check the labels of a silence against the site
+version_added: 0.2.0
+author: [Holdfast founders (@holdfast)]
+description:
+  - Splits values at commas, and drops labels without a value.
+  - A host, zone or service that the site does not have is an error. It is only a warning if Prometheus has jobs or
+    rules from the inventory, because their alerts can have any labels.
+options:
+  _terms:
+    description: One mapping of C(host), C(zone) and C(service) to their values.
+    type: list
+    elements: dict
+    required: true
+  check:
+    description: Whether to check the values.
+    type: bool
+    default: true
+"""
+
+EXAMPLES = r"""
+- name: Show the result
+  ansible.builtin.debug:
+    msg: >-
+      {{ lookup('holdfast.platform.silence_labels', {'host': 'db1,db2', 'zone': ''}) }}
+"""
+
+RETURN = r"""
+_raw:
+  description: One item, the labels as M(holdfast.platform.silence) takes them.
+  type: list
+  elements: dict
+"""
+
+from typing import Any
+
+from ansible.errors import AnsibleError
+from ansible.plugins.lookup import LookupBase
+from ansible.utils.display import Display
+
+from ansible_collections.holdfast.platform.plugins.plugin_utils._monitoring import silences
+from ansible_collections.holdfast.platform.plugins.plugin_utils._services import catalogue, metrics
+from ansible_collections.holdfast.platform.plugins.plugin_utils._site.inputs import listed
+from ansible_collections.holdfast.platform.plugins.plugin_utils._site.inventory import Inventory
+from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems import InvalidError
+
+CUSTOM = (
+    "prometheus_jobs",
+    "prometheus_extra_jobs",
+    "prometheus_rules",
+    "prometheus_extra_rules",
+    "prometheus_rule_files",
+)
+
+
+def _check(labels: dict[str, list[str]], inventory: Inventory) -> None:
+    """Raise InvalidError, or warn, if the site lacks a value."""
+    services = catalogue.load(check=False)
+    hosts, placed = inventory.hosts("site", services), services.placed(inventory.groups_with_hosts())
+    rules = [rule for group in metrics.rules(placed) for rule in group.get("rules") or ()]
+    named = {str((rule.get("labels") or {}).get("service", "")) for rule in rules}
+    # Alerts about a secret have its owner as their service.
+    named |= {"pki", *inventory.setting("site_secrets", {})}
+    known = {
+        "host": {host["name"] for host in hosts},
+        "zone": {host["zone"] for host in hosts},
+        "service": {service.name for service in placed} | {name for name in named if name and "{{" not in name},
+    }
+    problems = silences.unknown(labels, known)
+    servers = [inventory.variables_of(host["name"]) for host in inventory.hosts("prometheus", services)]
+    if problems and not any(server.get(name) for server in servers for name in CUSTOM):
+        raise InvalidError(problems)
+    for problem in problems:
+        Display().warning(f"{problem}. The silence only matches alerts of your own jobs and rules")
+
+
+class LookupModule(LookupBase):
+    """`lookup('holdfast.platform.silence_labels', labels)`."""
+
+    def run(self, terms: list[Any], variables: dict[str, Any] | None = None, **kwargs: Any) -> list[Any]:
+        """Return a list that holds the labels."""
+        self.set_options(var_options=variables, direct=kwargs)
+        labels = {name: list(map(str, listed(value))) for name, value in terms[0].items() if listed(value)}
+        try:
+            if self.get_option("check"):
+                _check(labels, Inventory(variables or {}, self._templar))
+        except InvalidError as error:
+            raise AnsibleError(str(error)) from None
+        return [labels]

@@ -1,0 +1,96 @@
+# Copyright: (c) 2026, Holdfast contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Prometheus rules: plain rule files, PrometheusRule objects, runbook links and the virtual IPs to expect."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Mapping
+from pathlib import Path
+from typing import Any
+
+import yaml
+
+from ansible_collections.holdfast.platform.plugins.plugin_utils._monitoring.names import target
+from ansible_collections.holdfast.platform.plugins.plugin_utils._site import documents
+from ansible_collections.holdfast.platform.plugins.plugin_utils._site.inputs import listed
+from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems import InvalidError, Problem
+
+Group = Mapping[str, Any]
+
+#: The page that the `runbook_url` of the collection's rules points to.
+RUNBOOK = "https://example.org/holdfast/platform/docs/operations/alerts.md"
+
+
+def groups(file: Path) -> list[Group]:
+    """Return the rule groups of all documents in a file.
+
+    :raises InvalidError: it is neither a rule file nor made of PrometheusRule objects.
+    """
+    return [group for document in documents.parse(file) for found in _lists(document, str(file)) for group in found]
+
+
+def _lists(document: Any, file: str) -> Iterator[list[Group]]:
+    """Yield the groups of a rule file, of a PrometheusRule, or of each item of a Kubernetes list."""
+    kind = document.get("kind") if isinstance(document, dict) else None
+    if kind in ("List", "PrometheusRuleList"):
+        for item in document.get("items") or ():
+            yield from _lists(item, file)
+        return
+    holder = document.get("spec") if kind == "PrometheusRule" else document
+    if not isinstance(holder, dict) or "groups" not in holder:
+        fix = "give a Prometheus rule file or a PrometheusRule object"
+        raise InvalidError([Problem(file, "groups", None, "missing", fix)])
+    found = holder["groups"] or []
+    if not isinstance(found, list) or not all(isinstance(group, dict) and "name" in group for group in found):
+        raise InvalidError([Problem(file, "groups", None, "not a list of groups", "give each group a name and rules")])
+    yield found
+
+
+def files(texts: Iterable[Mapping[str, str]], directory: str) -> dict[str, str]:
+    """Return the content of rule files by their path on the host. texts: {file, content} each.
+
+    Each source gets files of its own, because a group's name only has to be unique within a file.
+
+    :raises InvalidError: one is no rule file.
+    """
+    made: dict[str, str] = {}
+    for text in texts:
+        parsed = documents.parse(Path(text["file"]))
+        lists = [found for document in parsed for found in _lists(document, text["file"]) if found]
+        # A plain file is copied: parsing and dumping it would turn a label `page: yes` into `true`.
+        plain = len(parsed) == 1 and "kind" not in parsed[0]
+        for found in lists:
+            content = text["content"] if plain else yaml.safe_dump({"groups": found}, sort_keys=False)
+            made[target(text["file"], directory, ".yml", made)] = content
+    return made
+
+
+def relinked(given: Iterable[Group], url: str) -> list[Group]:
+    """Point the links to the collection's runbook at another page; remove them if `url` is empty."""
+
+    def rule(one: Mapping[str, Any]) -> Mapping[str, Any]:
+        annotations = dict(one.get("annotations") or {})
+        page, _, section = str(annotations.pop("runbook_url", "")).partition("#")
+        if page != RUNBOOK:
+            return one
+        return {**one, "annotations": annotations | ({"runbook_url": f"{url}#{section}"} if url else {})}
+
+    return [{**group, "rules": [rule(one) for one in group.get("rules") or ()]} for group in given]
+
+
+def virtual_ips(addresses: Mapping[str, Any]) -> list[Group]:
+    """Return a group that records which host may hold which virtual IP. addresses: `keepalived_address` by host.
+
+    The inventory is the source, so the series exist even when all of these hosts are down.
+    """
+    rules = [
+        {
+            "record": "holdfast_virtual_ip_info",
+            "expr": "vector(1)",
+            "labels": {"address": str(address).partition("/")[0], "host": host},
+        }
+        for host, given in addresses.items()
+        for address in listed(given)
+    ]
+    return [{"name": "holdfast/virtual_ips", "rules": rules}] if rules else []

@@ -1,0 +1,36 @@
+# Copyright: (c) 2026, Holdfast contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""A silence names what the site has."""
+
+from __future__ import annotations
+
+from pathlib import Path
+
+import pytest
+
+from tests.roles import shown, site
+
+pytestmark = pytest.mark.ansible
+
+LOOKUP = "{{{{ lookup('holdfast.platform.silence_labels', {}) }}}}"
+SITE = site("etcd", "postgresql", "prometheus")
+
+
+def test_unknown_values_are_refused(tmp_path: Path) -> None:
+    cases = {
+        "several": "{'host': 'db1, db2', 'zone': '', 'service': 'postgresql'}",
+        "unknown": "{'host': 'db1,db9', 'zone': 'x', 'service': 'postgres'}",
+        "ended": "{'host': 'db9'}, check=false",
+    }
+    found = shown(tmp_path, "alertmanager", SITE, {name: LOOKUP.format(case) for name, case in cases.items()})
+    assert found["several"] == {"host": ["db1", "db2"], "service": ["postgresql"]}
+    assert found["ended"] == {"host": ["db9"]}
+    for message in ('("db9"): the site has no such host', "no such zone", "no such service; did you mean 'postgresql'"):
+        assert message in found["unknown"]
+
+
+def test_own_jobs_can_be_silenced(tmp_path: Path) -> None:
+    shows = {"own": LOOKUP.format("{'service': 'switch'}")}
+    found = shown(tmp_path, "alertmanager", SITE, shows, prometheus_extra_jobs=[{"job_name": "switch"}])
+    assert found["own"] == {"service": ["switch"]}
