@@ -19,6 +19,7 @@ from tests.metrics import asked
 #: These know the hosts of this scenario's own site; the scenario `site` has others.
 collect_ignore = ["tests/test_prometheus.py"] if os.environ.get("HOLDFAST_SITE", "monitoring") != "monitoring" else []
 SERVERS = ("watch-a1", "watch-b1")
+ALERTMANAGERS = ("tell-c1", *SERVERS)
 MEMBERS = ("data-a1", "data-b1", "data-c1")
 #: Says what a GET comes to: status and answer, or why TLS failed. Arguments: the URL, a client's certificate and key.
 ASK = """

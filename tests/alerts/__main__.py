@@ -102,7 +102,7 @@ def main(argv: Sequence[str] | None = None) -> int:
     print(*(line for _, line in results), sep="\n")
     tried = {fault.alert for faults in ROUNDS for fault in faults}
     if missing := sorted(known.keys() - tried):
-        print(f"SKIPPED, this lab can't have the fault: {', '.join(missing)}")
+        print(f"SKIPPED, no fault is injected for: {', '.join(missing)}")
     return 0 if all(proven for proven, _ in results) else 1
 
 

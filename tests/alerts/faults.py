@@ -58,6 +58,16 @@ def both(*acts: Act) -> Act:
     return lambda lab, pager: [act(lab, pager) for act in acts]
 
 
+def mount(path: str) -> str:
+    """The command that mounts a small file system. A container has no names of loop devices."""
+    return (
+        "set -e; test -e /dev/loop-control || mknod /dev/loop-control c 10 237;"
+        " command -v mkfs.ext4 >/dev/null || apt-get -qy install e2fsprogs >/dev/null;"
+        " for n in {0..63}; do test -e /dev/loop$n || mknod /dev/loop$n b 7 $n; done;"
+        f" mkdir {path}; truncate -s 64M {path}.image; mkfs.ext4 -qF {path}.image; mount -o loop {path}.image {path}"
+    )
+
+
 ALL = "data-a1 data-b1 data-c1"
 #: The process that replays WAL. Patroni ends a pause that PostgreSQL was asked for.
 REPLAY = "pgrep -f '^postgres: .*startup'"
@@ -75,6 +85,31 @@ FULL = "/srv/full"
 COPIES = "/var/lib/holdfast/postgresql-backup"
 AGED = "/etc/holdfast/pki/aged"
 LOOK = "systemctl start holdfast-certificate-ends.service"
+
+DATA = "/mnt/data"
+
+#: Outages in which the metrics disappear, and a data disk that turns read-only.
+OUTAGES = (
+    Fault(
+        "PostgresqlLeaderless",
+        "all members are stopped",
+        on(ALL, "systemctl stop patroni"),
+        on(ALL, "systemctl start --no-block patroni"),
+    ),
+    Fault(
+        "RedisPrimaryMissing",
+        "all servers hang",
+        on(ALL, "systemctl kill --signal=STOP redis-server"),
+        on(ALL, "systemctl kill --signal=CONT redis-server"),
+    ),
+    Fault(
+        "FilesystemReadOnly",
+        "a disk is remounted read-only",
+        on("data-a1", f"{mount(DATA)}; sleep 80; mount -o remount,ro {DATA}"),  # it has to be seen writable first
+        on("data-a1", f"umount {DATA}; rm -r {DATA} {DATA}.image"),
+        {"host": "data-a1", "mountpoint": DATA},
+    ),
+)
 
 #: The faults of a round are made at once: they don't touch each other. Nobody listened before the first one, so what
 #: tells of that comes later.
@@ -103,15 +138,7 @@ ROUNDS = (
         Fault(
             "DiskFull",
             "a disk is filled",
-            on(
-                "data-a1",
-                # A container has no names of loop devices.
-                "set -e; test -e /dev/loop-control || mknod /dev/loop-control c 10 237;"
-                " command -v mkfs.ext4 >/dev/null || apt-get -qy install e2fsprogs >/dev/null;"
-                " for n in {0..63}; do test -e /dev/loop$n || mknod /dev/loop$n b 7 $n; done;"
-                f" mkdir {FULL}; truncate -s 64M {FULL}.image; mkfs.ext4 -qF {FULL}.image;"
-                f" mount -o loop {FULL}.image {FULL}; cat /dev/zero > {FULL}/file 2>/dev/null || true",
-            ),
+            on("data-a1", f"{mount(FULL)}; cat /dev/zero > {FULL}/file 2>/dev/null || true"),
             on("data-a1", f"umount {FULL}; rm -r {FULL} {FULL}.image"),
             {"host": "data-a1", "mountpoint": FULL},
         ),
@@ -202,6 +229,7 @@ ROUNDS = (
             on(ALL, "systemctl start patroni"),
         ),
     ),
+    OUTAGES,
     (
         Fault(
             "EtcdLeaderless",

@@ -55,7 +55,7 @@ def test_a_lost_zone_is_told_once(watch: Watch) -> None:
 
 
 def test_nobody_is_told_of_planned_work(watch: Watch) -> None:
-    good(watch.lab.make("silence", f"HOST={HOST}", "FOR=10m", "WHY=a test"))
+    good(watch.lab.make("silence", f"HOST={HOST},data-b1", "FOR=10m", "WHY=a test"))
     before = len(watch.heard("MemberDown", host=HOST))
     client = "--http.config.file=/etc/holdfast/alertmanager/client.yml --alertmanager.url=https://$(hostname -f):9093"
     query = f"amtool {client} -o json alert query --silenced alertname=MemberDown host={HOST}"
@@ -64,7 +64,7 @@ def test_nobody_is_told_of_planned_work(watch: Watch) -> None:
         eventually(lambda: json.loads(watch.lab.run("watch-a1", query)), DUE, "the alert is there, and silent")
     finally:
         watch.lab.run(HOST, "systemctl start redis-server")
-        good(watch.lab.make("unsilence", f"HOST={HOST}"))
+        good(watch.lab.make("unsilence", f"HOST={HOST},data-b1"))
     assert len(watch.heard("MemberDown", host=HOST)) == before
 
 

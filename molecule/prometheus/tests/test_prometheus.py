@@ -11,7 +11,7 @@ import tarfile
 
 import pytest
 
-from molecule.prometheus.conftest import MEMBERS, SERVERS, Watch
+from molecule.prometheus.conftest import ALERTMANAGERS, MEMBERS, SERVERS, Watch
 from tests.integration.conftest import ROOT
 from tests.waiting import eventually
 
@@ -25,8 +25,9 @@ def test_each_server_asks_everybody(watch: Watch, server: str) -> None:
     parts = ("haproxy", "patroni", "pgbouncer", "server")
     jobs = ("etcd", "redis", *(f"postgresql/{part}" for part in parts))
     expected = {(job, host) for job in jobs for host in MEMBERS}
-    expected |= {(job, host) for job in ("alertmanager", "blackbox_exporter", "prometheus") for host in SERVERS}
-    expected |= {("node_exporter", host) for host in (*MEMBERS, *SERVERS)}
+    expected |= {(job, host) for job in ("blackbox_exporter", "prometheus") for host in SERVERS}
+    expected |= {("alertmanager", host) for host in ALERTMANAGERS}
+    expected |= {("node_exporter", host) for host in (*MEMBERS, *ALERTMANAGERS)}
     assert asked == dict.fromkeys(expected, "1")
 
 
@@ -38,7 +39,7 @@ def test_everybody_is_asked_from_another_zone(watch: Watch, server: str) -> None
             labels = one["metric"]
             found.setdefault((labels["service"], labels["host"]), {})[labels["instance"]] = one["value"][1]
         expected = {(service, host) for service in ("etcd", "postgresql", "redis") for host in MEMBERS}
-        expected |= {(service, host) for service in ("alertmanager", "prometheus") for host in SERVERS}
+        expected |= {("prometheus", host) for host in SERVERS} | {("alertmanager", host) for host in ALERTMANAGERS}
         assert found.keys() == expected
         askers = {name[-2]: f"{watch.lab.address(name)}:9115" for name in SERVERS}
         for (_, host), said in found.items():
@@ -46,6 +47,14 @@ def test_everybody_is_asked_from_another_zone(watch: Watch, server: str) -> None
         return True
 
     assert eventually(answers, 60, "all answer")
+
+
+def test_the_first_run_started_prometheus_last(watch: Watch) -> None:
+    """Otherwise it alerts on services that are not installed yet."""
+    later = 'process_start_time_seconds{job!="prometheus"} > scalar(min(process_start_time_seconds{job="prometheus"}))'
+    assert watch.asked(SERVERS[0], 'process_start_time_seconds{job="redis"}')
+    assert watch.asked(SERVERS[0], later) == []
+    assert watch.asked(SERVERS[0], 'last_over_time(ALERTS{alertstate="firing", severity="critical"}[1h])') == []
 
 
 def test_rules_fire_when_they_should(watch: Watch) -> None:

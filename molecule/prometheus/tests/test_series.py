@@ -20,6 +20,13 @@ NOT_ALWAYS = {
     "holdfast_secret_due_seconds",
     "otelcol_exporter_lost_spans",
 }
+#: Series of features that no lab has: RAID, remote write, Redis Cluster, ILM, shovels and RabbitMQ 4.2.
+OPTIONAL = re.compile(
+    r"node_md_|prometheus_remote_storage_|redis_cluster_|elasticsearch_(ilm|clustersettings)_|rabbitmq_shovel_"
+    r"|rabbitmq_detailed_raft_term$"
+)
+#: Alerts about the disk and memory that a lab shares with the machine.
+MACHINE = "Disk.*|ElasticsearchDiskWatermark|HostMemoryLow|OomKill"
 
 
 def named(expression: str) -> set[str]:
@@ -47,7 +54,7 @@ def test_every_series_of_rules_and_panels_is_there(watch: Watch) -> None:
     dashboards = watch.lab.evaluated("lookup('holdfast.platform.dashboards')")
     expressions = [rule["expr"] for group in groups for rule in group["rules"]]
     expressions += [panel["query"] for one in dashboards for panel in one["panels"]]
-    wanted = set().union(*map(named, expressions)) - NOT_ALWAYS
+    wanted = {name for one in expressions for name in named(one) if not OPTIONAL.match(name)} - NOT_ALWAYS
     if not watch.lab.group("backup_store"):
         wanted = {name for name in wanted if not name.startswith("holdfast_backup_")}
     assert len(wanted) > 15
@@ -60,3 +67,15 @@ def test_every_series_of_rules_and_panels_is_there(watch: Watch) -> None:
         return True
 
     eventually(all_there, 90, "all series")
+
+
+def test_no_alert_is_firing_or_pending_on_a_healthy_site(watch: Watch) -> None:
+    server = watch.lab.group("prometheus")[0]
+
+    def quiet() -> bool:
+        assert watch.asked(server, "prometheus_rule_group_last_evaluation_timestamp_seconds == 0") == []
+        alerts = watch.asked(server, f'ALERTS{{alertname!~"{MACHINE}"}}')
+        assert [one["metric"]["alertname"] for one in alerts] == ["Watchdog"], alerts
+        return True
+
+    eventually(quiet, 150, "all rules are evaluated, and only Watchdog fires", pause=5)

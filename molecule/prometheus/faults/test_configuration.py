@@ -1,0 +1,161 @@
+# Copyright: (c) 2026, Holdfast contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Rule files, templates, time intervals and virtual IPs through their whole life, and rolling restarts."""
+
+from __future__ import annotations
+
+import itertools
+import json
+import subprocess
+from collections.abc import Iterator
+from contextlib import contextmanager
+from pathlib import Path
+from typing import Any
+
+from molecule.prometheus.conftest import ALERTMANAGERS, SERVERS, Watch
+from tests.integration.conftest import ROOT
+from tests.runs import good
+from tests.waiting import eventually
+
+#: The group has the name of one of the collection's. Unquoted, `yes` is a string for Prometheus.
+RULES = """
+groups:
+  - name: prometheus
+    rules:
+      - alert: Shop
+        expr: vector(1)
+        labels: {step: STEP, page: yes}
+        annotations: {summary: "{{ $value }} shop"}
+"""
+OBJECT = """
+kind: PrometheusRule
+spec: {groups: [{name: prometheus, rules: [{alert: Till, expr: vector(1), labels: {step: STEP}}]}]}
+"""
+TEMPLATE = '{{ define "shop.text" }}STEP {{ .Status }}{{ end }}'
+#: Name of the files, and the alert whose route is inside its time interval; the other one is muted.
+STEPS = [("created", "Shop", "Till"), ("renamed", "Till", "Shop")]
+UNITS = {"prometheus": SERVERS, "prometheus-alertmanager": ALERTMANAGERS}
+VIP = "10.79.1.250"
+
+
+def deploy(watch: Watch, tags: str, *options: str, **variables: Any) -> subprocess.CompletedProcess[str]:
+    return watch.lab.play(ROOT / "playbooks/site.yml", "--tags", tags, "-e", json.dumps(variables), *options)
+
+
+def declared(directory: Path, step: str, active: str, muted: str) -> dict[str, Any]:
+    for suffix, text in {"yml": RULES, "yaml": OBJECT, "tmpl": TEMPLATE}.items():
+        (directory / f"{step}.{suffix}").write_text(text.replace("STEP", step), encoding="utf-8")
+    return {
+        "prometheus_rule_files": [f"{directory}/{step}.y*ml"],
+        "prometheus_runbook_url": f"https://wiki.example.org/{step}",
+        "alertmanager_template_files": [f"{directory}/{step}.tmpl"],
+        "alertmanager_time_intervals": [{"name": step, "time_intervals": [{"weekdays": ["sunday:saturday"]}]}],
+        "alertmanager_routes": [
+            {"matchers": [f"alertname={active}"], "active_time_intervals": [step]},
+            {"matchers": [f"alertname={muted}"], "mute_time_intervals": [step]},
+        ],
+    }
+
+
+def check(watch: Watch, step: str, active: str, muted: str) -> None:
+    eventually(lambda: watch.heard(active, step=step), 90, f"{active} reaches the pager")
+    eventually(lambda: watch.asked(SERVERS[0], f'ALERTS{{alertname="{muted}", step="{step}"}}'), 30, f"{muted} fires")
+    assert watch.heard(muted, step=step) == []
+    assert watch.heard("Shop", page="yes")[0]["annotations"]["summary"] == "1 shop"
+    assert f"https://wiki.example.org/{step}#hostdown" in watch.lab.run(SERVERS[0], "cat /etc/prometheus/rules.yml")
+    assert provided(watch) == {f"{step}.yml", f"{step}-2.yml", f"{step}.tmpl"}
+    glob = "/etc/holdfast/alertmanager/templates/*"
+    render = f"""amtool template render --template.glob='{glob}' --template.text='{{{{ template "shop.text" . }}}}'"""
+    assert watch.lab.run(SERVERS[0], render).startswith(f"{step} ")
+
+
+def provided(watch: Watch) -> set[str]:
+    return set(
+        watch.lab.run(SERVERS[0], "find /etc/holdfast/{prometheus,alertmanager} -mindepth 2 -printf '%f '").split()
+    )
+
+
+def test_files_and_time_intervals_are_created_changed_and_removed(watch: Watch, tmp_path: Path) -> None:
+    for step in STEPS:
+        good(deploy(watch, "alertmanager,prometheus", **declared(tmp_path, *step)))
+        check(watch, *step)
+    good(deploy(watch, "alertmanager,prometheus"))
+    assert provided(watch) == set()
+    own = 'prometheus_rule_group_rules{rule_group=~"/etc/holdfast/.*"}'
+    eventually(lambda: not watch.asked(SERVERS[0], own), 45, "the rules are unloaded")
+    assert watch.asked(SERVERS[0], '{__name__=~".*_config_last_reload_successful"} == 0') == []
+
+
+@contextmanager
+def pending_restart(watch: Watch, units: list[str], before_start: str) -> Iterator[None]:
+    """Make the next run restart the units, which then run a command before they start."""
+    places = [(host, unit, f"/run/systemd/system/{unit}.service.d") for unit in units for host in UNITS[unit]]
+    for host, unit, directory in places:
+        command = f"mkdir -p {directory}; cat > {directory}/test.conf; echo '# edited' >> /etc/default/{unit}"
+        watch.lab.run(host, command, f"[Service]\nExecStartPre={before_start}\n")
+    try:
+        yield
+    finally:
+        for host, _, directory in places:
+            watch.lab.run(host, f"rm -r {directory}; systemctl daemon-reload")
+
+
+def moment(watch: Watch, host: str, unit: str, event: str) -> int:
+    """The lab's hosts share one clock."""
+    return int(watch.lab.run(host, f"systemctl show --value -p {event}TimestampMonotonic {unit}"))
+
+
+def test_a_failed_restart_spares_the_other_server(watch: Watch) -> None:
+    started = {moment(watch, host, "prometheus", "ActiveEnter") for host in SERVERS}
+    with pending_restart(watch, ["prometheus"], "/bin/false"):
+        done = deploy(watch, "prometheus")
+        running = [
+            host for host in SERVERS if "=running" in watch.lab.run(host, "systemctl show -p SubState prometheus")
+        ]
+    assert "may not stop now" in done.stdout, done.stdout
+    assert [moment(watch, host, "prometheus", "ActiveEnter") in started for host in running] == [True]
+
+
+def test_members_restart_one_at_a_time_and_a_stopped_one_starts_first(watch: Watch) -> None:
+    before = max(moment(watch, host, unit, "ActiveEnter") for unit, hosts in UNITS.items() for host in hosts)
+    watch.lab.run(ALERTMANAGERS[1], "systemctl stop prometheus-alertmanager")
+    with pending_restart(watch, list(UNITS), "/bin/sleep 2"):
+        good(deploy(watch, "alertmanager,prometheus"))
+    for unit, hosts in UNITS.items():
+        down = sorted([moment(watch, host, unit, event) for event in ("ActiveExit", "ActiveEnter")] for host in hosts)
+        assert all(start > before for _, start in down), unit
+        assert all(first[1] < second[0] for first, second in itertools.pairwise(down)), unit
+
+
+def test_the_holders_of_a_virtual_ip_are_counted(watch: Watch, tmp_path: Path) -> None:
+    """The address is assigned by hand: keepalived does not produce these states on demand."""
+    inventory = tmp_path / "hosts.ini"
+    lines = [f"{host} keepalived_address={VIP}/24" for host in SERVERS]
+    inventory.write_text("\n".join(["[keepalived]", *lines]), encoding="utf-8")
+
+    def expect(holders: int, *alerts: str) -> None:
+        def seen() -> bool:
+            assert watch.asked(SERVERS[0], f'address:virtual_ip_holders:count{{address="{VIP}"}} == {holders}')
+            found = watch.asked(SERVERS[0], f'ALERTS{{address="{VIP}"}}')
+            return tuple(one["metric"]["alertname"] for one in found) == alerts
+
+        eventually(seen, 60, f"{holders} holders", pause=2)
+
+    try:
+        good(deploy(watch, "node_exporter,prometheus", "-i", str(inventory)))
+        expect(0, "VirtualIpUnassigned")
+        watch.lab.run(SERVERS[0], f"ip address add {VIP}/32 dev lo")
+        expect(1)
+        watch.lab.run(SERVERS[1], f"ip address add {VIP}/32 dev lo")
+        expect(2, "VirtualIpDuplicated")
+    finally:
+        for host in SERVERS:
+            watch.lab.run(host, f"ip address del {VIP}/32 dev lo", check=False)
+        good(deploy(watch, "node_exporter,prometheus"))
+
+
+def test_a_silence_for_an_unknown_service_is_refused(watch: Watch) -> None:
+    done = watch.lab.play(ROOT / "playbooks/silence.yml", "-e", "silence_service=postgres")
+    assert done.returncode != 0
+    assert "did you mean 'postgresql'" in done.stdout + done.stderr
