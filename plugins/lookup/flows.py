@@ -37,6 +37,7 @@ _raw:
     - One item, which is the list of flows. With C(query), take its first item.
     - A flow has C(service), C(port_name), C(port), C(protocol) and C(sources), the addresses and networks that may
       connect, in order, none of them within another. A port that nobody may connect to is not in the list.
+    - The C(port) of a range is a string such as V(6000-6500).
   type: list
   elements: list
   sample: [[{service: etcd, port_name: peer, port: 2380, protocol: tcp, sources: [10.77.1.11]}]]
@@ -71,4 +72,9 @@ class LookupModule(LookupBase):
             found = flows.inbound(catalogue, inventory, services, inventory.overrides())
         except InvalidError as error:
             raise AnsibleError(str(error)) from error
-        return [[asdict(flow) | {"sources": list(flow.sources)} for flow in found]]
+
+        def ports(flow: flows.Inbound) -> int | str:
+            port = catalogue.service(flow.service).ports[flow.port_name]
+            return f"{flow.port}-{flow.port + port.last - port.number}" if port.last else flow.port
+
+        return [[asdict(flow) | {"port": ports(flow), "sources": list(flow.sources)} for flow in found]]

@@ -59,6 +59,7 @@ class Port:
 
     Only flows of the service itself lead to one that is `closed`. Who listens on one that is `kept` before a first run
     is the service itself. beside: it listens there only where the site has one of these services.
+    last: the end of a range from which the service picks free ports; the firewall opens all of it.
     """
 
     name: str
@@ -68,6 +69,7 @@ class Port:
     closed: bool = False
     kept: bool = False
     beside: Sequence[str] = ()
+    last: int = 0
 
 
 @dataclass(frozen=True)
