@@ -49,6 +49,8 @@ def _value(name: str, value: Any) -> str:
         raise AnsibleFilterError(f"{where}: must be one value; write a list as {name}.1, {name}.2 and so on")
     if re.search(r"[\r\n]", text):
         raise AnsibleFilterError(f"{where}: has a line break, which rabbitmq.conf cannot hold")
+    if re.fullmatch(r"'[^']*'", text):  # quoted in the inventory
+        return text
     if "#" in text and "'" in text:
         raise AnsibleFilterError(f"{where}: has both ' and #, which rabbitmq.conf cannot hold")
     return f"'{text}'" if "#" in text else text

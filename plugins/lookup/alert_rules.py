@@ -14,7 +14,7 @@ description:
   - Reads C(meta/alerts.yml) beside the descriptor of each service that has hosts in this inventory. It is a file of
     rules as Prometheus reads it. Nothing in it is taken for a template of Ansible.
   - The file may also be called C(meta/alerts.yaml), and may hold PrometheusRule objects.
-  - Adds a group that records the virtual IP of each keepalived host as C(holdfast_virtual_ip_info).
+  - Adds a group that records the virtual IPs of each keepalived host as C(holdfast_virtual_ip_info).
 options:
   _terms:
     description: None is taken.
@@ -43,6 +43,7 @@ from typing import Any
 from ansible_collections.holdfast.platform.plugins.plugin_utils._monitoring.rules import virtual_ips
 from ansible_collections.holdfast.platform.plugins.plugin_utils._services import metrics
 from ansible_collections.holdfast.platform.plugins.plugin_utils._services.catalogue import Catalogue, Service
+from ansible_collections.holdfast.platform.plugins.plugin_utils._site.inputs import listed
 from ansible_collections.holdfast.platform.plugins.plugin_utils._site.inventory import Inventory
 from ansible_collections.holdfast.platform.plugins.plugin_utils._site.whole import SiteLookup
 
@@ -55,4 +56,7 @@ class LookupModule(SiteLookup):
     def found(self, services: Sequence[Service], catalogue: Catalogue, inventory: Inventory) -> list[Any]:
         """Make the list of groups."""
         hosts = [host["name"] for host in inventory.hosts("keepalived", catalogue)]
-        return metrics.rules(services) + virtual_ips(inventory.settings(hosts, "keepalived_address"))
+        addresses = {host: listed(one) for host, one in inventory.settings(hosts, "keepalived_address").items()}
+        for host, instances in inventory.settings(hosts, "keepalived_instances").items():
+            addresses.setdefault(host, []).extend(one["address"] for one in instances.values() if "address" in one)
+        return metrics.rules(services) + virtual_ips(addresses)

@@ -80,7 +80,7 @@ def relinked(given: Iterable[Group], url: str) -> list[Group]:
 
 
 def virtual_ips(addresses: Mapping[str, Any]) -> list[Group]:
-    """Return a group that records which host may hold which virtual IP. addresses: `keepalived_address` by host.
+    """Return a group that records which host may hold which virtual IP. addresses: the virtual IPs by host.
 
     The inventory is the source, so the series exist even when all of these hosts are down.
     """

@@ -41,6 +41,7 @@ connects: {etcd: client}
 backup: {method: restic, every: 1h}
 programs: [consul]
 data: [/var/lib/consul/raft/raft.db, /var/lib/consul/raft/wal]     # newer versions write wal/ instead
+verbatim: [consul_kv]
 types:
   consul_raft_multiplier: {type: count, min: 1, max: 10}
   consul_backup_keep: {type: map, keys: [last, yearly], values: {type: count, allow: [unlimited, -1]}}

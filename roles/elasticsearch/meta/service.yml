@@ -23,7 +23,9 @@ login: {port: http}
 metrics: {port: metrics}
 inputs:
   elasticsearch_users: {secret: str, roles: words, full_name: str}
+verbatim: [elasticsearch_pipelines, elasticsearch_roles, elasticsearch_role_mappings]     # Mustache templates
 types:
+  elasticsearch_node_roles: {type: list}
   elasticsearch_heap: {type: size, unit: MiB, min: 128MiB, allow: [0]}
   elasticsearch_backup_keep: {type: map, keys: [last, yearly], values: {type: count, allow: [unlimited, -1]}}
   elasticsearch_remove_drain: {type: duration, unit: s}
