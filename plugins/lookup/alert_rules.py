@@ -14,7 +14,7 @@ description:
   - Reads C(meta/alerts.yml) beside the descriptor of each service that has hosts in this inventory. It is a file of
     rules as Prometheus reads it. Nothing in it is taken for a template of Ansible.
   - The file may also be called C(meta/alerts.yaml), and may hold PrometheusRule objects.
-  - Adds a group that records the virtual IP of each keepalived host as C(holdfast_virtual_ip_info).
+  - Adds a group that records the virtual IPs of each keepalived host as C(holdfast_virtual_ip_info).
 options:
   _terms:
     description: None is taken.
@@ -55,4 +55,5 @@ class LookupModule(SiteLookup):
     def found(self, services: Sequence[Service], catalogue: Catalogue, inventory: Inventory) -> list[Any]:
         """Make the list of groups."""
         hosts = [host["name"] for host in inventory.hosts("keepalived", catalogue)]
-        return metrics.rules(services) + virtual_ips(inventory.settings(hosts, "keepalived_address"))
+        addresses, instances = (inventory.settings(hosts, f"keepalived_{name}") for name in ("address", "instances"))
+        return metrics.rules(services) + virtual_ips(addresses, instances)

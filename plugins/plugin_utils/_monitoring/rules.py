@@ -13,7 +13,6 @@ import yaml
 
 from ansible_collections.holdfast.platform.plugins.plugin_utils._monitoring.names import target
 from ansible_collections.holdfast.platform.plugins.plugin_utils._site import documents
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site.inputs import listed
 from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems import InvalidError, Problem
 
 Group = Mapping[str, Any]
@@ -79,18 +78,16 @@ def relinked(given: Iterable[Group], url: str) -> list[Group]:
     return [{**group, "rules": [rule(one) for one in group.get("rules") or ()]} for group in given]
 
 
-def virtual_ips(addresses: Mapping[str, Any]) -> list[Group]:
-    """Return a group that records which host may hold which virtual IP. addresses: `keepalived_address` by host.
+def virtual_ips(addresses: Mapping[str, Any], instances: Mapping[str, Any]) -> list[Group]:
+    """Return a group that records which host may hold which virtual IP.
 
-    The inventory is the source, so the series exist even when all of these hosts are down.
+    addresses, instances: `keepalived_address` and `keepalived_instances` by host. The inventory is the source, so the
+    series exist even when all of these hosts are down.
     """
+    pairs = list(addresses.items())
+    pairs += [(host, one.get("address")) for host, given in instances.items() for one in given.values()]
     rules = [
-        {
-            "record": "holdfast_virtual_ip_info",
-            "expr": "vector(1)",
-            "labels": {"address": str(address).partition("/")[0], "host": host},
-        }
-        for host, given in addresses.items()
-        for address in listed(given)
+        {"record": "holdfast_virtual_ip_info", "expr": "vector(1)", "labels": {"address": address, "host": host}}
+        for host, address in sorted({(host, str(address).partition("/")[0]) for host, address in pairs if address})
     ]
     return [{"name": "holdfast/virtual_ips", "rules": rules}] if rules else []

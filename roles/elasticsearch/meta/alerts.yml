@@ -35,7 +35,9 @@ groups:
           runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#elasticsearchmasterless
 
       - alert: MemberDown
-        expr: (up{job="elasticsearch"} == 1 unless on (host) elasticsearch_cluster_health_number_of_nodes) and on () elasticsearch_cluster_health_number_of_nodes
+        expr: >-
+          (up{job="elasticsearch"} == 1 unless on (host) elasticsearch_cluster_health_number_of_nodes)
+          and on () elasticsearch_cluster_health_number_of_nodes
         for: 2m
         labels: {severity: critical, service: elasticsearch}
         annotations:

@@ -50,8 +50,8 @@ def test_all_runbook_links_of_the_collection_move(url: str) -> None:
 
 
 def test_virtual_ips() -> None:
-    assert rules.virtual_ips({"a1": ""}) == []
-    [group] = rules.virtual_ips({"a1": "10.0.0.10/24", "b1": "10.0.0.20/24"})
+    assert rules.virtual_ips({"a1": ""}, {"a1": {}}) == []
+    [group] = rules.virtual_ips({"a1": "10.0.0.10/24"}, {"b1": {"edge": {"address": "10.0.0.20/24"}}})
     labels = [rule["labels"] for rule in group["rules"]]
     assert labels == [{"address": "10.0.0.10", "host": "a1"}, {"address": "10.0.0.20", "host": "b1"}]
 
