@@ -43,7 +43,6 @@ from typing import Any
 from ansible_collections.holdfast.platform.plugins.plugin_utils._monitoring.rules import virtual_ips
 from ansible_collections.holdfast.platform.plugins.plugin_utils._services import metrics
 from ansible_collections.holdfast.platform.plugins.plugin_utils._services.catalogue import Catalogue, Service
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site.inputs import listed
 from ansible_collections.holdfast.platform.plugins.plugin_utils._site.inventory import Inventory
 from ansible_collections.holdfast.platform.plugins.plugin_utils._site.whole import SiteLookup
 
@@ -56,7 +55,5 @@ class LookupModule(SiteLookup):
     def found(self, services: Sequence[Service], catalogue: Catalogue, inventory: Inventory) -> list[Any]:
         """Make the list of groups."""
         hosts = [host["name"] for host in inventory.hosts("keepalived", catalogue)]
-        addresses = {host: listed(one) for host, one in inventory.settings(hosts, "keepalived_address").items()}
-        for host, instances in inventory.settings(hosts, "keepalived_instances").items():
-            addresses.setdefault(host, []).extend(one["address"] for one in instances.values() if "address" in one)
-        return metrics.rules(services) + virtual_ips(addresses)
+        addresses, instances = (inventory.settings(hosts, f"keepalived_{name}") for name in ("address", "instances"))
+        return metrics.rules(services) + virtual_ips(addresses, instances)
