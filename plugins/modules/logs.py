@@ -147,6 +147,9 @@ def lines(given: Mapping[str, Any]) -> list[str]:
 
 def missing(given: Mapping[str, Any]) -> list[str]:
     """Name the hosts that send nothing. Raises Failed."""
+    # A caller leaves dead hosts out of `hosts`. Such members come last, because each costs a connection timeout.
+    members = sorted(given["members"].items(), key=lambda member: member[0] not in given["hosts"])
+    given = {**given, "members": dict(members)}
     if given["store"] == "loki":
         return loki.silent(loki.Client(given), given["hosts"], MINUTES, given["text"])
     return reading.silent(elasticsearch.client(given), given["hosts"], MINUTES, given["text"])
@@ -184,8 +187,9 @@ def main() -> None:
     except Failed as error:
         module.fail_json(msg=f"logs: {error}")
     if silent:
-        what = f"no line with {given['text']!r}" if given["text"] else "nothing"
-        module.fail_json(msg=f"logs: {what} has come for {MINUTES} minutes from {', '.join(silent)}", silent=silent)
+        wanted = f" with the text {given['text']!r}" if given["text"] else ""
+        message = f"logs: nothing has come for {MINUTES} minutes from {', '.join(silent)}{wanted}"
+        module.fail_json(msg=message, silent=silent)
     module.exit_json(changed=False, silent=[])
 
 

@@ -77,8 +77,8 @@ def main() -> None:
     given = module.params
     client, replicas = elasticsearch.client(given), given["replicas"]
     try:
-        patience = 0 if module.check_mode else elasticsearch.PATIENCE
-        indices = keeping.parse(elasticsearch.read(client, keeping.LIST, patience))
+        timeout = 0 if module.check_mode else elasticsearch.PATIENCE
+        indices = keeping.parse(elasticsearch.read(client, keeping.LIST, timeout))
         warning = shards.shortage(client, indices, shards.needed(given["keep"], replicas), given["zones"])
         if warning:
             module.warn(warning)

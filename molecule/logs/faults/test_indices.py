@@ -12,6 +12,7 @@ from molecule.logs.conftest import Logs
 from tests.runs import good
 
 KEEPER = "/etc/holdfast/logs/keeper.json"
+DAILY = ("holdfast-logs-", "holdfast-traces-")
 #: Index, age in days, and whether it survives `long: 2w` with the other tiers left out.
 INDICES = [
     ("holdfast-logs-short", 6, True),
@@ -49,13 +50,13 @@ def test_retention_and_replicas_follow_the_inventory(logs: Logs) -> None:
         logs.lab.run(host, "systemctl start holdfast-logs")
         found = replicas(logs)
         assert {name: name in found for name in stays} == stays
-        assert {count for name, count in found.items() if name.startswith("holdfast-")} == {0}
+        assert {count for name, count in found.items() if name.startswith(DAILY)} == {0}
         assert found[unrelated] == 1
     finally:
         done = logs.run("site", "--tags", "logs")
         logs.api(host, f"/{unrelated}", "DELETE")
     assert "while a zone is down" not in " ".join((good(done) + done.stderr).split())
-    assert {count for name, count in replicas(logs).items() if name.startswith("holdfast-")} == {1}
+    assert {count for name, count in replicas(logs).items() if name.startswith(DAILY)} == {1}
     assert logs.api(host, "/_cluster/health?wait_for_status=green&timeout=18s")
 
 

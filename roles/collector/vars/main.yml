@@ -38,7 +38,7 @@ __collector_read: "{{ __collector_sources.files | combine(__collector_sources.au
 __collector_patterns: "{{ __collector_read | list + __collector_sources.containers }}"
 # The directory above the first wildcard of each pattern. The unit mounts /var/log anyway.
 __collector_mounts: >-
-  {{ __collector_patterns | map('regex_replace', '[*?\[{].*$', 'x') | map('dirname') | reject('match', '/var/log(/|$)') | unique | sort }}
+  {{ __collector_patterns | map('regex_replace', '[*?[{].*$', 'x') | map('dirname') | reject('match', '/var/log(/|$)') | unique | sort }}
 # Characters that systemd would interpret in these directories.
 __collector_special: '[\s:%$"''\\]'
 __collector_invalid: "{{ __collector_patterns | reject('match', '/') + __collector_mounts | select('match', '/.*' ~ __collector_special) }}"

@@ -20,7 +20,7 @@ argument_specs:
         default: unlimited
       logs_replicas:
         description: Number of replicas of each index. A change also applies to existing indices.
-        type: int
+        type: raw
         default: 1
       logs_elasticsearch_members:
         description: 'Members of Elasticsearch: `name` and `address` each. By default those of the site.'

@@ -32,9 +32,11 @@ def test_the_collector_takes_units_and_finds_paths_that_would_break_its_unit(tmp
         "invalid": "{{ __collector_invalid }}",
         "mounts": "{{ __collector_mounts }}",
         "queue": "{{ __collector_delivery.sending_queue.queue_size }}",
+        "search": "{{ __collector_search_loki }}",
         "slow": "{{ __collector_sampling.policies[1].latency.threshold_ms }}",
     }
     made = shown(tmp_path, "collector", site("loki"), shows, **given)
     assert made["invalid"] == invalid
     assert [one for one in made["mounts"] if one.startswith("/var")] == ["/var/logs/shop"]
+    assert made["search"]["members"]["db2"] == "https://10.0.2.11:3100"
     assert (made["queue"], made["slow"]) == (2 << 30, 1500)
