@@ -11,7 +11,7 @@ scenarios:
   kubernetes:
     minutes: 23
     mirror: &kubernetes [kubernetes, etcd, containerd, cni-plugins, coredns, flannel, kube-network-policies, metrics-server, pause]
-  logs: {mirror: *logs}
+  logs: {minutes: 15, mirror: *logs}
   loki: {mirror: [collector], vendor: loki}
   rotation: {minutes: 19}
   shared_hosts: {mirror: *kubernetes}

@@ -15,11 +15,12 @@
   ansible.builtin.include_tasks: main/install.yml
   when: __elasticsearch_host.missing | length > 0
 
-# It reads its files anew when they change.
+# Elasticsearch reloads these files by itself. The exporter reads the CA only at its start.
 - name: Issue the certificates
   holdfast.platform.certificate:
     service: elasticsearch
     directory: "{{ __elasticsearch_pki }}"
+    trust_effects: "{{ {__elasticsearch_exporter: 'restart'} if __elasticsearch_exported else {} }}"
 
 - name: Configure
   ansible.builtin.import_tasks: main/configure.yml
