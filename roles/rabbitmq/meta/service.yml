@@ -29,7 +29,7 @@ certificates:
 login: {port: client}
 metrics:
   server: {port: metrics}
-  queues: {port: metrics, path: "/metrics/detailed?family=queue_coarse_metrics"}      # each by its name
+  queues: {port: metrics, path: "/metrics/detailed?family=queue_coarse_metrics&family=ra_metrics"}      # each by its name
 probe: {port: management, path: /}
 inputs:
   rabbitmq_users: {secret: str, certificate: bool, own: bool, tags: words, limits: dict, permissions: dict, topic_permissions: dict}
