@@ -7,9 +7,13 @@ from __future__ import annotations
 
 import json
 import re
+import subprocess
+import threading
 
 import pytest
 
+from ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch import snapshots
+from ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch.client import Client
 from molecule.elasticsearch.conftest import EMPTY, MEMBERS, Search
 from tests.runs import good, unchanged
 
@@ -41,10 +45,15 @@ def lose_all_members(search: Search) -> str:
     return str(re.findall(r"site_give_up=(\S+)", refused.stdout)[0])
 
 
+def output(done: subprocess.CompletedProcess[str]) -> str:
+    """The output of a successful run on one line, with its warnings."""
+    return " ".join((good(done) + done.stderr).split())
+
+
 def restored(search: Search, **given: object) -> str:
     """Restore, with variables of the role."""
     wish = {f"elasticsearch_restore_{name}": value for name, value in given.items()}
-    return good(search.play("restore", "-e", json.dumps(wish)))
+    return output(search.play("restore", "-e", json.dumps(wish)))
 
 
 def test_an_index_comes_back_alone_or_under_another_name(search: Search) -> None:
@@ -73,6 +82,24 @@ def test_an_index_comes_back_alone_or_under_another_name(search: Search) -> None
     assert search.items("orders-kept") == {"before"}
     for name in ("orders-kept", "orders-old-orders-kept"):
         search.drop(name)
+
+
+def test_a_snapshot_waits_for_an_unassigned_primary_shard(client: Client) -> None:
+    """As while a member restarts that holds an index without replicas."""
+    member, rule = MEMBERS[0], "index.routing.allocation.require._name"
+    settings = {"number_of_replicas": 0, rule: "absent"}
+    client.ask(member, "/orders-away?wait_for_active_shards=0", method="PUT", body={"settings": settings})
+    returns = threading.Timer(
+        3, client.ask, (member, "/orders-away/_settings"), {"method": "PUT", "body": {rule: None}}
+    )
+    returns.start()
+    try:
+        name = snapshots.make(client, "shared", snapshots.identity(client), demanded=True)
+        assert "orders-away" in client.ask(member, f"/_snapshot/shared/{name}")["snapshots"][0]["indices"]
+        client.ask(member, f"/_snapshot/shared/{name}", method="DELETE", seconds=60)
+    finally:
+        returns.join()
+        client.ask(member, "/orders-away", method="DELETE")
 
 
 def test_the_timer_copies_from_the_master_alone(search: Search) -> None:
@@ -104,7 +131,7 @@ def test_a_restore_after_a_new_cluster_has_taken_its_first_snapshot(search: Sear
     put(search, "/_security/user/undeclared", {"password": "the old password", "roles": []})
     put(search, "/_security/user/rotated", {"password": "the old password", "roles": []})
     name = lose_all_members(search)
-    assert "snapshots of another cluster" in good(search.play("site", "-e", f"site_give_up={name}"))
+    assert "snapshots of another cluster" in output(search.play("site", "-e", f"site_give_up={name}"))
     create_automatic_indices(search)
     put(search, "/_security/user/rotated", {"password": "the new password", "roles": []})
     assert '"global_state": true' in restored(search)

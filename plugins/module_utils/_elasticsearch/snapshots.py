@@ -29,6 +29,8 @@ from ansible_collections.holdfast.platform.plugins.module_utils._host.run import
 MARK = "holdfast"
 #: How often a copy is asked for whose answer is lost.
 _TRIES = 5
+#: Seconds to wait for the primary shards of a member that restarts.
+RESTART = 300
 #: Of each period the newest copy is kept, and this tells periods apart.
 PERIODS = {
     "last": "%Y%m%d%H%M%S",
@@ -119,8 +121,30 @@ def surplus(
     return sorted({str(one["snapshot"]) for one in own} - kept) if kept else []
 
 
+def _status(client: Client) -> str:
+    return str(read(client, "/_cluster/health")["status"])
+
+
 def make(client: Client, repository: str, cluster: str, exclude: Sequence[str] = (), *, demanded: bool) -> str:
-    """Make a copy, and wait until it is whole; its name. Raises Failed."""
+    """Take a snapshot, and wait until it is complete. Returns its name. Raises Failed.
+
+    A member that restarts fails the snapshot of its primary shards, and of indices without replicas until it is back.
+    So a cluster that is not green gets a second attempt, once it has all primary shards.
+    """
+    try:
+        return _attempt(client, repository, cluster, exclude, demanded=demanded)
+    except Failed:
+        if _status(client) == "green":
+            raise
+        end = time.monotonic() + RESTART
+        while _status(client) == "red":
+            if time.monotonic() > end:
+                raise
+            time.sleep(1)
+    return _attempt(client, repository, cluster, exclude, demanded=demanded)
+
+
+def _attempt(client: Client, repository: str, cluster: str, exclude: Sequence[str], *, demanded: bool) -> str:
     name = time.strftime("%Y%m%d%H%M%S", time.gmtime()) + secrets.token_hex(2)
     where = path("_snapshot", repository, name)
     body: dict[str, Any] = {
