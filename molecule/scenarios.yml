@@ -4,7 +4,7 @@
 # vendor:  a package that only its vendor publishes. Without it in the mirror the scenario is skipped.
 scenarios:
   consul: {mirror: [consul]}
-  elasticsearch: {mirror: &logs [collector, jaeger]}
+  elasticsearch: {minutes: 9, mirror: &logs [collector, jaeger]}
   full: {minutes: 12, mirror: &full [consul, collector]}
   kong: {vendor: kong}
   kong_database: {vendor: kong}
