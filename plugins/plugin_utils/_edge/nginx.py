@@ -22,7 +22,7 @@ _BOOLEANS = {
     "access-control-allow-credentials": ("false", "true"),
     "access-control-allow-private-network": ("false", "true"),
 }
-_LOCATION = re.compile(r"(=|\^~|~\*|~|) *(.*)", re.DOTALL)
+_LOCATION = re.compile(r"(=|\^~|~\*|~) *(.*)", re.DOTALL)
 
 
 def quoted(text: str) -> str:
@@ -77,8 +77,7 @@ def block_headers(inherited: Headers, own: Headers, directive: str, lines: list[
 def location(path: str) -> tuple[str, str]:
     """Split a path of a site into nginx's modifier, which may be empty, and the prefix or regular expression."""
     found = _LOCATION.fullmatch(path)
-    assert found is not None  # noqa: S101 - the pattern matches every string
-    return found[1], found[2]
+    return (found[1], found[2]) if found else ("", path)
 
 
 def argument(path: str) -> str:
