@@ -57,7 +57,7 @@ EXAMPLES = r"""
 
 RETURN = r"""
 install:
-  description: The version to install. Empty if the host has data and a binary that works.
+  description: The version to install. Empty if the host has that version, and its binary works.
   type: str
   returned: without O(upgrade)
 anonymous_services:
@@ -83,11 +83,10 @@ from ansible_collections.holdfast.platform.plugins.module_utils._host.run import
 def inspect(given: dict[str, Any]) -> dict[str, Any]:
     """Decide what a plain run installs."""
     server = given["kind"] == "server"
-    if held := installation.held_version(server=server):
-        install = "" if installation.works() else held
-    else:
-        members = releases.running(given["members"], given["ca"])
-        install = releases.for_new_member(given["version"], members, server=server)
+    wanted = installation.held_version(server=server) or releases.for_new_member(
+        given["version"], releases.running(given["members"], given["ca"]), server=server
+    )
+    install = "" if wanted == installation.version() and installation.works() else wanted
     return {"install": install, "anonymous_services": [] if server else installation.anonymous_services()}
 
 

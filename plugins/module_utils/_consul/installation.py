@@ -17,13 +17,18 @@ DATA = Path("/var/lib/consul")
 TOKENS = Path("/etc/consul.d/tokens.json")
 
 
+def version(current: Path = CURRENT) -> str:
+    """Return the installed version; an empty string if there is none."""
+    return current.readlink().name.rpartition("-")[0] if current.is_symlink() else ""
+
+
 def held_version(current: Path = CURRENT, data: Path = DATA, *, server: bool) -> str:
     """Return the installed version if the host has data, which only an upgrade may change; else an empty string.
 
     What `raft` holds depends on the version: `raft.db` or `wal/`.
     """
     has_data = (data / ("raft" if server else "node-id")).exists()
-    return current.readlink().name.rpartition("-")[0] if has_data and current.is_symlink() else ""
+    return version(current) if has_data else ""
 
 
 def works() -> bool:
