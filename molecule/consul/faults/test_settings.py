@@ -44,7 +44,7 @@ def test_a_change_reaches_who_waits_for_it_and_says_who_made_it(
     lab.run("app-c1", f"{start} sleep 1; rm /run/given", json.dumps([url, shop(consul)]))
     eventually(lambda: "waits" in lab.run("app-c1", said), 20, "a program waits")
     try:
-        good(consul.play("site", "-e", json.dumps({"consul_kv": {KEY: 200}})))
+        good(consul.play("site", "-e", json.dumps({"consul_kv": {KEY: 200, "shop/features/new-checkout": True}})))
         value, heard = json.loads(eventually(lambda: lab.run("app-c1", said).splitlines()[1], 20, "it hears of it"))
         assert value == "200"
         own = lab.evaluated("site_name")

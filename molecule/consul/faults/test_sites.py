@@ -22,7 +22,7 @@ PORTS = (
     "ports {http = 18500, https = -1, grpc = -1, grpc_tls = 18503, "
     "server = 18300, serf_lan = 18301, serf_wan = -1, dns = -1}"
 )
-SHOP = {"Service": {"Service": "shop", "OnlyPassing": True, "Failover": {"Targets": [{"Peer": "south"}]}}}
+TILL = {"Service": {"Service": "till", "OnlyPassing": True, "Failover": {"Targets": [{"Peer": "south"}]}}}
 
 
 @pytest.fixture
@@ -37,10 +37,10 @@ def token(consul: Consul) -> Iterator[str]:
     try:
         eventually(lambda: "south" in lab.run(HOST, f"{SOUTH} operator raft list-peers", check=False), 30, "it leads")
         lab.run(HOST, "nft insert rule inet holdfast declared tcp dport 18503 accept")
-        exported = {"Name": "shop", "Consumers": [{"Peer": "north"}]}
+        exported = {"Name": "till", "Consumers": [{"Peer": "north"}]}
         entry = {"Kind": "exported-services", "Name": "default", "Services": [exported]}
         lab.run(HOST, f"{SOUTH} config write -", json.dumps(entry))
-        lab.run(HOST, f"{SOUTH} services register -name shop -port 8080 -address 10.99.0.1")
+        lab.run(HOST, f"{SOUTH} services register -name till -port 8080 -address 10.99.0.1")
         yield lab.run(HOST, f"{SOUTH} peering generate-token -name north").strip()
     finally:
         lab.run(HOST, "systemctl stop south; rm -rf /var/tmp/south; systemctl restart nftables")
@@ -49,20 +49,20 @@ def token(consul: Consul) -> Iterator[str]:
 
 def test_a_name_leads_to_another_site_when_nobody_serves_here(consul: Consul, token: str, tmp_path: Path) -> None:
     def leads_to(address: str) -> bool:
-        found = consul.lab.run("data-b1", "getent ahostsv4 shop.query.consul", check=False)
+        found = consul.lab.run("data-b1", "getent ahostsv4 till.query.consul", check=False)
         return {line.split()[0] for line in found.splitlines()} == {address}
 
     declared = tmp_path / "declared.json"
-    declared.write_text(json.dumps({"consul_peers": {"south": token}, "consul_queries": {"shop": SHOP}}))
+    declared.write_text(json.dumps({"consul_peers": {"south": token}, "consul_queries": {"till": TILL}}))
     done = good(consul.play("site", "-e", f"@{declared}"))
     assert token not in done
     eventually(lambda: leads_to("10.99.0.1"), 60, "the name leads to the south")
     unchanged(consul.play("site", "-e", f"@{declared}"))
-    here = "services register -name shop -port 8080 -address 10.98.0.1"
+    here = "services register -name till -port 8080 -address 10.98.0.1"
     consul.cli(here)
     eventually(lambda: leads_to("10.98.0.1"), 30, "the name leads to who serves here")
-    consul.cli("services deregister -id shop")
+    consul.cli("services deregister -id till")
     eventually(lambda: leads_to("10.99.0.1"), 30, "the name leads to the south again")
     good(consul.play("site"))
     assert not leads_to("10.99.0.1")
-    assert "shop" not in consul.cli("kv get -recurse holdfast/lab/queries", check=False)
+    assert "till" not in consul.cli("kv get -recurse holdfast/shop/queries", check=False)
