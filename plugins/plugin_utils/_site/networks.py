@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Iterable
 from typing import Any
 
-import netaddr
+import netaddr  # type: ignore[import-untyped]
 
 from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems import UnfitError
 
