@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Read files of other programs that an inventory names: rule files, dashboards, exports and manifests."""
+"""Read third-party files that an inventory names: rule files, dashboards, exports and manifests."""
 
 from __future__ import annotations
 
@@ -24,7 +24,7 @@ from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems i
 
 
 class _Loader(Loader):
-    """Reads a lone `=` and timestamps as strings, as the Go and Erlang programs that own these files do."""
+    """Reads a lone `=` and timestamps as strings, as Kubernetes and Prometheus do."""
 
 
 for _tag in ("value", "timestamp"):

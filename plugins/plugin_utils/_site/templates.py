@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Find templates of other programs (Go, Mustache) in variables. Ansible would evaluate them as Jinja."""
+"""Find Go and Mustache templates in variables. Ansible would evaluate them as Jinja."""
 
 from __future__ import annotations
 
