@@ -12,7 +12,8 @@ version_added: 0.1.0
 author: [Holdfast founders (@holdfast)]
 description:
   - Reads files such as Prometheus rules, dashboards, exports and manifests. Their C({{ }}) is left alone.
-  - Relative paths start at the directory of the inventory. A path or pattern that matches no file is an error.
+  - Relative paths start at the directory of the inventory. A pattern that matches no file is an error, and so is
+    an empty file.
   - Accepts UTF-8 with or without a byte-order mark, UTF-16 with one, and any line endings.
 options:
   _terms:

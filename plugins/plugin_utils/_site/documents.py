@@ -34,7 +34,8 @@ for _tag in ("value", "timestamp"):
 def find(patterns: Iterable[str], directory: Path, variable: str) -> list[Path]:
     """Return the files that paths or glob patterns name, each once. Relative ones start at `directory`.
 
-    :raises InvalidError: a pattern matches no file. What such a file declared would otherwise be removed.
+    :raises InvalidError: a pattern matches no file, or a file is empty, as after a failed export. What the file
+        declared would otherwise be removed.
     """
     found: dict[Path, None] = {}
     for pattern in patterns:
@@ -44,6 +45,10 @@ def find(patterns: Iterable[str], directory: Path, variable: str) -> list[Path]:
         if not files:
             fix = f"relative paths start at {directory}"
             raise InvalidError([Problem("inventory", variable, pattern, "matches no file", fix)])
+        for file in files:
+            if file.stat().st_size < 16 and not text_of(file, str(file)).strip():
+                fix = f"export it again, or remove it from {variable}"
+                raise InvalidError([Problem(str(file), "", None, "is empty", fix)])
         found |= dict.fromkeys(files)
     return list(found)
 

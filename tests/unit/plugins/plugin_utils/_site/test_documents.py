@@ -46,11 +46,17 @@ def test_refused_with_file_and_cause(tmp_path, name, text, reason):
 
 def test_a_pattern_must_match(tmp_path):
     for name in ("b.yml", "a.yml", "c[1].json"):
-        (tmp_path / name).touch()
+        (tmp_path / name).write_text("{}")
     found = documents.find(["*.yml", str(tmp_path / "a.*"), "c[1].json"], tmp_path, "shop_files")
     assert [path.name for path in found] == ["a.yml", "b.yml", "c[1].json"]
     with pytest.raises(InvalidError, match=r"shop_files .*yaml.*: matches no file"):
         documents.find(["*.yml", "*.yaml"], tmp_path, "shop_files")
+
+
+def test_the_empty_file_of_a_failed_export_does_not_remove_its_objects(tmp_path):
+    (tmp_path / "kv.json").write_text("\n")
+    with pytest.raises(InvalidError, match=r"kv\.json: the file: is empty; export it again, or remove it from x_files"):
+        documents.find(["kv.json"], tmp_path, "x_files")
 
 
 def test_a_merged_mapping_may_override_a_key_of_its_own_merge(tmp_path):
