@@ -60,7 +60,7 @@ differs:
   type: list
   elements: str
   returned: always
-skipped:
+omitted:
   description: Objects that were not restored, because they or something they need were removed from the inventory.
   type: list
   elements: str
@@ -106,7 +106,7 @@ def recreate(client: rabbitmq.Client, member: str, backup: dict[str, Any], *, ch
         has = live(rules.look(client, member))
         if left := [describe(key) for key in chosen.entries if key not in has]:
             raise Failed(f"{len(left)} of {len(chosen.entries)} objects were not restored: {', '.join(left[:10])}")
-    lists = {"steps": chosen.entries, "differs": chosen.differs, "skipped": chosen.skipped}
+    lists = {"steps": chosen.entries, "differs": chosen.differs, "omitted": chosen.skipped}
     return {"changed": bool(chosen.entries), **{name: list(map(describe, keys)) for name, keys in lists.items()}}
 
 

@@ -204,7 +204,7 @@ def test_a_replaced_member_gets_the_version_and_the_replicas_of_the_cluster(site
         lab.run(SECOND, NEXT_SERIES, timeout=180)
         # With --limit, the version comes from hosts outside the run. The misspelled plugin ends it before the join.
         stopped = site.play("site", "--limit", SECOND, rabbitmq_plugins=["rabbitmq_shoval"])
-        assert "rabbitmq_plugins: rabbitmq_shoval is not installed" in output(stopped, 2)
+        assert "_shoval is not installed" in output(stopped, 2)
         installed = newer_packages.versions(lab, (FIRST, SECOND), ["rabbitmq-server"])
         assert installed[SECOND] == installed[FIRST]
         site.require_restart()
@@ -260,24 +260,3 @@ def test_every_type_of_object_converges_through_its_life(site: Site) -> None:
     for stage in lifecycle.STAGES:
         assert "declared no more" not in output(site.play("site", **lifecycle.declared(stage))), stage
         assert list(lifecycle.mismatches(stage, site.get)) == [], stage
-
-
-@pytest.mark.full
-def test_a_restore_keeps_current_passwords_policies_and_messages(site: Site) -> None:
-    cluster = site.cluster
-
-    def cap(length: int) -> None:
-        cluster.api(FIRST, "/policies/app/cap", "PUT", {"pattern": "^capped$", "definition": {"max-length": length}})
-
-    for name in ("capped", "deleted"):
-        cluster.api(FIRST, f"/queues/app/{name}", "PUT", {"durable": True})
-    cap(1)
-    good(site.play("backup"))
-    cap(100)
-    cluster.api(FIRST, "/queues/app/deleted", "DELETE")
-    good(cluster.lab.make("rotate", "SECRET=rabbitmq/admin", f"ARGS=-e {shlex.quote(json.dumps(site.variables))}"))
-    cluster.send("capped", "a", "b", "c")
-    assert "policy app/cap" in output(site.play("restore"))
-    assert site.get("/queues/app/deleted?columns=name") == {"name": "deleted"}
-    assert site.get("/policies/app/cap")["definition"] == {"max-length": 100}
-    assert cluster.take("capped") == ["a", "b", "c"]

@@ -146,6 +146,27 @@ def test_empty_hosts_get_the_lost_cluster_back(rabbitmq: Cluster) -> None:
 
 
 @pytest.mark.full
+def test_a_restore_keeps_current_passwords_policies_and_messages(rabbitmq: Cluster) -> None:
+    def cap(length: int) -> None:
+        rabbitmq.api(
+            MEMBERS[0], "/policies/app/cap", "PUT", {"pattern": "^capped$", "definition": {"max-length": length}}
+        )
+
+    for name in ("capped", "deleted"):
+        rabbitmq.api(MEMBERS[0], f"/queues/app/{name}", "PUT", {"durable": True})
+    cap(1)
+    good(rabbitmq.play("backup"))
+    cap(100)
+    rabbitmq.api(MEMBERS[0], "/queues/app/deleted", "DELETE")
+    good(rabbitmq.lab.make("rotate", "SECRET=rabbitmq/admin"))
+    rabbitmq.send("capped", "a", "b", "c")
+    assert "policy app/cap" in good(rabbitmq.play("restore"))
+    assert rabbitmq.api(MEMBERS[0], "/queues/app/deleted?columns=name") == {"name": "deleted"}
+    assert rabbitmq.api(MEMBERS[0], "/policies/app/cap")["definition"] == {"max-length": 100}
+    assert rabbitmq.take("capped") == ["a", "b", "c"]
+
+
+@pytest.mark.full
 def test_messages_go_to_another_site_as_well(rabbitmq: Cluster) -> None:
     """By a shovel, as the page has it. Another virtual host, at another member, stands for the other site."""
     there = (

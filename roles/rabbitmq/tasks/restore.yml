@@ -38,8 +38,8 @@
   ansible.builtin.debug:
     msg:
       exist in another form, left unchanged: "{{ __rabbitmq_restored.differs }}"
-      removed from the inventory since the backup: "{{ __rabbitmq_restored.skipped }}"
-  when: (__rabbitmq_restored.differs + __rabbitmq_restored.skipped) | length > 0
+      removed from the inventory since the backup: "{{ __rabbitmq_restored.omitted }}"
+  when: (__rabbitmq_restored.differs + __rabbitmq_restored.omitted) | length > 0
   run_once: true
 
 - name: Record what was done
@@ -51,7 +51,7 @@
       seconds: "{{ (now(utc=true).timestamp() - __rabbitmq_begin | float) | round(1) }}"
       came_back: "{{ __rabbitmq_restored.steps | length }}"
       differs: "{{ __rabbitmq_restored.differs | length }}"
-      skipped: "{{ __rabbitmq_restored.skipped | length }}"
+      omitted: "{{ __rabbitmq_restored.omitted | length }}"
       queues: "{{ __rabbitmq_restored.figures.queues }}"
   run_once: true
 
