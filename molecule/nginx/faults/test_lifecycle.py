@@ -96,7 +96,7 @@ SEEN: dict[str, tuple[Callable[[Get], Any], Any, Any, Any]] = {
 
 
 def certified(edge: Edge, name: str) -> bool:
-    """Tell whether the certificate of the first host has a name."""
+    """Return whether the certificate of the first host has a name."""
     try:
         edge.get(edge.hosts[0], name, "/")
     except ssl.SSLCertVerificationError:

@@ -5,8 +5,9 @@
 
 from __future__ import annotations
 
-import urllib.request
+import http.client
 from collections.abc import Iterator
+from contextlib import closing
 from pathlib import Path
 
 import pytest
@@ -55,8 +56,9 @@ def holders(edge: Edge, address: str) -> list[str]:
 def test_each_virtual_ip_has_its_own_election(edge: Edge, options: tuple[str, ...]) -> None:
     good(edge.lab.play(ROOT / "playbooks/site.yml", *options, "--tags", "base,nginx,keepalived"))
     eventually(lambda: [len(holders(edge, one)) for one in (WEB, QUEUE, OTHER)] == [1, 1, 1], 30, "one holder each")
-    with urllib.request.urlopen(f"https://{WEB}/-/ready", context=edge.trust, timeout=5) as answer:
-        assert answer.read() == b"ready\n"
+    with closing(http.client.HTTPSConnection(WEB, context=edge.trust, timeout=5)) as connection:
+        connection.request("GET", "/-/ready")
+        assert connection.getresponse().read() == b"ready\n"
     good(edge.lab.play(ROOT / "playbooks/verify.yml", *options, "--tags", "keepalived"))
 
     (first,) = holders(edge, QUEUE)

@@ -37,7 +37,7 @@ class Resolver:
         )
 
     def resolves(self, servers: Sequence[str]) -> bool:
-        """Tell whether nginx can resolve the servers (host:port) of a path per request."""
+        """Return whether nginx can resolve the servers (host:port) of a path per request."""
         return bool(self.servers) and (name := dns_name(servers)) != "" and name not in self.local_names
 
 

@@ -43,7 +43,7 @@ _TYPES = {
     "to": "list",
     "allow": "list",
 }
-_QUANTITIES = {
+_QUANTITIES: Mapping[str, Mapping[str, Any]] = {
     "timeout": {"type": "duration", "unit": "s", "min": "1s"},
     "body_size": {"type": "size", "unit": "B", "min": "1KiB", "allow": [0]},
 }

@@ -91,7 +91,7 @@ def _checked(key: str, value: Any, where: str) -> Any:
 
 
 def _check_elections(declared: Mapping[str, Sequence[Mapping[str, Any]]], hosts: Mapping[str, str]) -> None:
-    """keepalived tells elections apart by the router id alone, so ids and addresses must pair one to one."""
+    """keepalived identifies an election by the router id alone, so ids and addresses must pair one to one."""
     by_id: dict[int, tuple[str, str]] = {}
     by_ip: dict[str, tuple[str, int]] = {}
     for host, own in declared.items():

@@ -67,12 +67,12 @@ argument_specs:
           - timeout
       nginx_tries:
         description: How many backends one request may try.
-        type: int
+        type: raw
         default: 3
       nginx_max_fails:
         description: Failures after which a backend is skipped for `nginx_fail_timeout`, as long as others work; 0 never skips
           one.
-        type: int
+        type: raw
         default: 3
       nginx_fail_timeout:
         description: How long failures of a backend are counted, and how long it is then skipped.
