@@ -59,6 +59,7 @@ class Port:
 
     Only flows of the service itself lead to one that is `closed`. Who listens on one that is `kept` before a first run
     is the service itself. beside: it listens there only where the site has one of these services.
+    last: the end of a range from which the service picks free ports; the firewall opens all of it.
     """
 
     name: str
@@ -68,6 +69,7 @@ class Port:
     closed: bool = False
     kept: bool = False
     beside: Sequence[str] = ()
+    last: int = 0
 
 
 @dataclass(frozen=True)
@@ -188,6 +190,7 @@ class Service:
     hosts: {verb: pattern of hosts}, where they are not the service's own; empty for what another service calls.
     last: verbs for which it comes after the others. follows: services after whose upgrade it is brought up to date.
     types: {variable of the role: declaration}, as `_site/quantities.py` reads them.
+    verbatim: variables whose values the service should get as they are written.
     programs: what its hosts install from the mirror.
     data: patterns of files that are there when a host has data of such a server, whoever set it up.
     """
@@ -217,6 +220,7 @@ class Service:
     reads: tuple[str, ...]
     inputs: Mapping[str, Mapping[str, str]]
     types: Mapping[str, Mapping[str, Any]]
+    verbatim: tuple[str, ...]
     packages: tuple[str, ...]
     programs: tuple[str, ...]
     data: tuple[str, ...]
@@ -534,6 +538,7 @@ def _service(name: str, descriptor: _Descriptor) -> Service:
         reads=tuple(document.get("reads", ())),
         inputs=document.get("inputs", {}),
         types=document.get("types", {}),
+        verbatim=tuple(document.get("verbatim", ())),
         packages=tuple(document.get("packages", ())),
         programs=tuple(document.get("programs", ())),
         data=tuple(document.get("data", ())),

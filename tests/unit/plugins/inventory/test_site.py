@@ -62,7 +62,7 @@ def listed(tmp_path: Path) -> Listed:
     return run
 
 
-@pytest.mark.parametrize("package", ["cryptography", "jsonschema"])
+@pytest.mark.parametrize("package", ["cryptography", "jsonschema", "netaddr"])
 def test_a_missing_package_ends_the_run(listed: Listed, tmp_path: Path, package: str) -> None:
     """Ansible warns of a plugin that it can't load, runs without its hosts, and ends with 0."""
     (tmp_path / "site/site.yml").write_text(SITE, encoding="utf-8")
@@ -197,7 +197,7 @@ def test_an_ordinary_inventory_of_that_name_is_left_to_ansible(listed: Listed, t
 def test_variables_of_roles_arrive_in_form(listed: Listed, tmp_path: Path) -> None:
     """Files beside the site file, its own variables, and the command line; templates and vaults are for the run."""
     (tmp_path / "site" / "site.yml").write_text(
-        SITE.replace("motto: shared", "base_updates: 'no', redis_maxmemory: 5"), encoding="utf-8"
+        SITE.replace("motto: shared", "base_updates: 'no', redis_maxmemory: 5000000"), encoding="utf-8"
     )
     files = {
         "group_vars/all/names.yml": "base_time_servers: a.example, b.example\nbase_hosts:\nword: 'no'\n",
@@ -217,7 +217,7 @@ def test_variables_of_roles_arrive_in_form(listed: Listed, tmp_path: Path) -> No
         "base_known_hosts": "{{ word }}",
         "base_ssh_root": "no",
         "base_updates": False,
-        "redis_maxmemory": "5",
+        "redis_maxmemory": "5000000",
         "etcd_remove_data": False,
         "etcd_client_port": 1,
     }
