@@ -38,7 +38,8 @@ def test_what_a_server_behind_is_told(office: Edge) -> None:
 
 
 def test_who_gets_in(office: Edge) -> None:
-    host, login = office.hosts[0], office.lab.credential("nginx/office")
+    user = office.lab.evaluated("lookup('holdfast.platform.user', 'nginx/office', 'office')")
+    host, login = office.hosts[0], (user, office.lab.secret("nginx/office"))
     assert office.get(host, "office", "/private/").status == 401
     assert office.get(host, "office", "/private/", (login[0], "wrong")).status == 401
     assert "authorization" not in office.get(host, "office", "/private/", login).echo

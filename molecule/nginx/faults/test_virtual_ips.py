@@ -18,28 +18,35 @@ from tests.integration.conftest import ROOT
 from tests.runs import good
 from tests.waiting import eventually
 
-WEB, QUEUE, OTHER = "10.80.1.200", "10.80.1.201", "10.80.2.200"
-#: watch-a1 has no nginx, so its check for WEB fails.
-ZONE_A = {
-    "keepalived_address": f"{WEB}/24",
-    "keepalived_ca": "/etc/holdfast/ca.crt",
-    "keepalived_instances": {"queue": {"address": f"{QUEUE}/24", "router_id": 65, "check": "tcp", "port": 8200}},
-    "base_firewall_flows": [{"port": 8200, "protocol": "tcp", "sources": ["10.80.1.0/24"]}],
-    "nginx_names": [WEB],
-}
-ZONE_B = {"keepalived_address": f"{OTHER}/24", "keepalived_router_id": 66, "keepalived_check": "http"}
-HOSTS = {
-    "edge-a1": {**ZONE_A, "keepalived_port": 443},
-    "watch-a1": {**ZONE_A, "keepalived_port": 443},
-    "edge-b1": {**ZONE_B, "keepalived_port": 80},
-}
+HOSTS = ("edge-a1", "watch-a1", "edge-b1")
+
+
+def addresses(edge: Edge) -> tuple[str, str, str]:
+    """Return two free addresses in zone a and one in zone b. A lab may move the site's networks."""
+    a, b = (edge.lab.address(host).rpartition(".")[0] for host in ("edge-a1", "edge-b1"))
+    return f"{a}.200", f"{a}.201", f"{b}.200"
 
 
 @pytest.fixture
 def options(edge: Edge, tmp_path: Path) -> Iterator[tuple[str, ...]]:
     """Options of ansible-playbook that give the hosts the service keepalived."""
     inventory = tmp_path / "keepalived.yml"
-    group = {"hosts": HOSTS, "vars": {"keepalived_path": "/-/ready"}}
+    web, queue, other = addresses(edge)
+    zone_a = {
+        "keepalived_address": f"{web}/24",
+        "keepalived_port": 443,  # watch-a1 has no nginx, so this check fails there
+        "keepalived_ca": "/etc/holdfast/ca.crt",
+        "keepalived_instances": {"queue": {"address": f"{queue}/24", "router_id": 65, "check": "tcp", "port": 8200}},
+        "base_firewall_flows": [{"port": 8200, "protocol": "tcp", "sources": [*map(edge.lab.address, HOSTS)]}],
+        "nginx_names": [web],
+    }
+    zone_b = {
+        "keepalived_address": f"{other}/24",
+        "keepalived_router_id": 66,
+        "keepalived_check": "http",
+        "keepalived_port": 80,
+    }
+    group = {"hosts": dict(zip(HOSTS, (zone_a, zone_a, zone_b), strict=True)), "vars": {"keepalived_path": "/-/ready"}}
     inventory.write_text(yaml.safe_dump({"keepalived": group}), encoding="utf-8")
     for host in HOSTS:
         edge.lab.run(host, "systemd-run -q --unit=test-queue -p WorkingDirectory=/mnt python3 -m http.server 8200")
@@ -54,15 +61,16 @@ def holders(edge: Edge, address: str) -> list[str]:
 
 
 def test_each_virtual_ip_has_its_own_election(edge: Edge, options: tuple[str, ...]) -> None:
+    web, queue, other = addresses(edge)
     good(edge.lab.play(ROOT / "playbooks/site.yml", *options, "--tags", "base,nginx,keepalived"))
-    eventually(lambda: [len(holders(edge, one)) for one in (WEB, QUEUE, OTHER)] == [1, 1, 1], 30, "one holder each")
-    with closing(http.client.HTTPSConnection(WEB, context=edge.trust, timeout=5)) as connection:
+    eventually(lambda: [len(holders(edge, one)) for one in (web, queue, other)] == [1, 1, 1], 30, "one holder each")
+    with closing(http.client.HTTPSConnection(web, context=edge.trust, timeout=5)) as connection:
         connection.request("GET", "/-/ready")
         assert connection.getresponse().read() == b"ready\n"
     good(edge.lab.play(ROOT / "playbooks/verify.yml", *options, "--tags", "keepalived"))
 
-    (first,) = holders(edge, QUEUE)
+    (first,) = holders(edge, queue)
     (second,) = {"edge-a1", "watch-a1"} - {first}
     edge.lab.run(first, "systemctl stop test-queue")
-    eventually(lambda: holders(edge, QUEUE) == [second], 30, "the address has failed over")
-    assert (holders(edge, WEB), holders(edge, OTHER)) == (["edge-a1"], ["edge-b1"])
+    eventually(lambda: holders(edge, queue) == [second], 30, "the address has failed over")
+    assert (holders(edge, web), holders(edge, other)) == (["edge-a1"], ["edge-b1"])
