@@ -13,6 +13,7 @@ scenarios:
     mirror: &kubernetes [kubernetes, etcd, containerd, cni-plugins, coredns, flannel, kube-network-policies, metrics-server, pause]
   logs: {minutes: 15, mirror: *logs}
   loki: {mirror: [collector], vendor: loki}
+  nginx: {minutes: 7}
   rotation: {minutes: 19}
   shared_hosts: {mirror: *kubernetes}
   site: {mirror: *full}
