@@ -163,10 +163,9 @@ tests:
               summary: "Prometheus on a1 cannot write its data"
               runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#prometheusstoragefailing
 
-  # One endpoint is down, one rejects samples, one works, and one has nothing to receive.
+  # One endpoint has never been up, one rejects samples, one works, and one has nothing to receive.
   - interval: 1m
     input_series:
-      - {series: 'prometheus_remote_storage_queue_highest_sent_timestamp_seconds{host="a1", remote_name="down"}', values: 0x20}
       - {series: 'prometheus_remote_storage_samples_pending{host="a1", remote_name="down"}', values: 500x20}
       - {series: 'prometheus_remote_storage_samples_failed_total{host="a1", remote_name="rejecting"}', values: 0x5 9+9x15}
       - {series: 'prometheus_remote_storage_queue_highest_sent_timestamp_seconds{host="a1", remote_name="working"}', values: 0+60x20}
@@ -174,7 +173,7 @@ tests:
       - {series: 'prometheus_remote_storage_queue_highest_sent_timestamp_seconds{host="a1", remote_name="idle"}', values: 0x20}
       - {series: 'prometheus_remote_storage_samples_pending{host="a1", remote_name="idle"}', values: 0x20}
     alert_rule_test:
-      - {eval_time: 15m, alertname: RemoteWriteFailing, exp_alerts: []}
+      - {eval_time: 9m, alertname: RemoteWriteFailing, exp_alerts: []}
       - eval_time: 17m
         alertname: RemoteWriteFailing
         exp_alerts:

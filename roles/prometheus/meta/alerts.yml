@@ -106,12 +106,12 @@ groups:
           summary: "Prometheus on {{ $labels.host }} cannot write its data"
           runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#prometheusstoragefailing
 
-      # Samples wait for an endpoint that is down, or the endpoint rejects them.
+      # Samples wait for an endpoint that is down, or the endpoint rejects them. The timestamp is absent until the first success.
       - alert: RemoteWriteFailing
         expr: >-
-          max by (host, zone, remote_name) (
-            timestamp(prometheus_remote_storage_queue_highest_sent_timestamp_seconds) - prometheus_remote_storage_queue_highest_sent_timestamp_seconds
-          ) > 300 and max by (host, zone, remote_name) (prometheus_remote_storage_samples_pending) > 0
+          max by (host, zone, remote_name) (prometheus_remote_storage_samples_pending) > 0 unless on (host, remote_name) (
+            time() - prometheus_remote_storage_queue_highest_sent_timestamp_seconds < 300
+          )
           or sum by (host, zone, remote_name) (increase(prometheus_remote_storage_samples_failed_total[5m])) > 0
         for: 10m
         labels: {severity: warning, service: prometheus}
