@@ -291,7 +291,11 @@ class Catalogue:
         able = [one for one in able if one.at(verb)]
         if verb == "remove":
             able.reverse()
-        return sorted(able, key=lambda service: verb in service.last)
+        late = {one.name for one in ordered if verb in one.last}
+        for one in ordered if verb == "main" else ():  # a deployment keeps `after`
+            if late.intersection(one.after):
+                late.add(one.name)
+        return sorted(able, key=lambda service: service.name in late)
 
     def order(self) -> list[str]:
         """Return the names so that each comes after those it needs; what is free to choose is alphabetical."""

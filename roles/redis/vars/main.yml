@@ -185,7 +185,7 @@ __redis_exporter_user:
     secret: redis/metrics
     keys: []
     channels: []
-    commands: [+ping, +info, +client|setname, +slowlog|len, +slowlog|get, +latency|latest, +latency|histogram]
+    commands: [+ping, +info, +client|setname, +slowlog|len, +slowlog|get, +latency|latest, +latency|histogram, +cluster|info]
     discovery: []
 __redis_own_users:
   holdfast:

@@ -401,6 +401,13 @@ def test_the_plays_of_a_verb(describe: Describe, verb: str, names: list[str]) ->
     assert [service.name for service in catalogue.plays(verb)] == names
 
 
+def test_a_service_is_deployed_after_one_that_comes_last(describe):
+    services = {"a": {"last": ["main"]}, "b": {"after": ["a"]}, "c": {"after": ["b"]}, "d": {}}
+    described = {name: {"tier": "app", "kind": "stateless", "verbs": ["main"], **one} for name, one in services.items()}
+    catalogue = services_catalogue.load([describe(described)])
+    assert [service.name for service in catalogue.plays("main")] == ["d", "a", "b", "c"]
+
+
 @pytest.mark.parametrize("name", sorted(services_catalogue.RESERVED))
 def test_a_name_that_is_taken(describe: Describe, name: str) -> None:
     [(_, reason, fix)] = problems(describe({name: BASE}))
