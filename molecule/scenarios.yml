@@ -5,7 +5,7 @@
 scenarios:
   consul: {mirror: [consul]}
   elasticsearch: {minutes: 9, mirror: &logs [collector, jaeger]}
-  full: {minutes: 12, mirror: &full [consul, collector]}
+  full: {minutes: 16, mirror: &full [consul, collector]}
   kong: {vendor: kong}
   kong_database: {vendor: kong}
   kubernetes:

@@ -74,7 +74,8 @@ def test_no_alert_is_firing_or_pending_on_a_healthy_site(watch: Watch) -> None:
 
     def quiet() -> bool:
         assert watch.asked(server, "prometheus_rule_group_last_evaluation_timestamp_seconds == 0") == []
-        alerts = watch.asked(server, f'ALERTS{{alertname!~"{MACHINE}"}}')
+        # AlertsUndelivered is true here: the pager listens only while tests run.
+        alerts = watch.asked(server, f'ALERTS{{alertname!~"{MACHINE}|AlertsUndelivered"}}')
         assert [one["metric"]["alertname"] for one in alerts] == ["Watchdog"], alerts
         return True
 
