@@ -19,11 +19,11 @@ tests:
               summary: "Consul has had no leader for a minute. Nothing can be written, and locks can't be taken"
               runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#consulleaderless
 
-  # The metric disappears on all servers.
+  # All servers go down while Prometheus restarts, so no series is marked stale.
   - interval: 1m
     input_series:
       - {series: 'up{job="consul", host="a1"}', values: 1x4 0x5}
-      - {series: 'consul_server_isLeader{job="consul", host="a1"}', values: 1x4 stale}
+      - {series: 'consul_server_isLeader{job="consul", host="a1"}', values: 1x4}
     alert_rule_test:
       - {eval_time: 5m, alertname: ConsulLeaderless, exp_alerts: []}
       - eval_time: 6m

@@ -22,8 +22,8 @@ tests:
       - {series: 'up{job="etcd", host="a1"}', values: 0x10}
       - {series: 'up{job="etcd", host="b1"}', values: 1x4 0x5}
       - {series: 'up{job="etcd", host="c1"}', values: 1x4 0x5}
-      - {series: 'etcd_server_has_leader{job="etcd", host="b1"}', values: 1x4 stale}
-      - {series: 'etcd_server_has_leader{job="etcd", host="c1"}', values: 1x4 stale}
+      - {series: 'etcd_server_has_leader{job="etcd", host="b1"}', values: 1x4}
+      - {series: 'etcd_server_has_leader{job="etcd", host="c1"}', values: 1x4}
     alert_rule_test:
       - {eval_time: 5m, alertname: EtcdQuorumLost, exp_alerts: []}
       - eval_time: 6m

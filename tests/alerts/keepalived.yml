@@ -13,7 +13,11 @@ tests:
       - {series: 'node_network_address_info{address="10.0.0.20", host="b1", device="eth0"}', values: 1x10}
       - {series: 'node_network_address_info{address="10.0.0.20", host="c1", device="eth0"}', values: _x5 1x5}
       - {series: 'node_systemd_unit_state{name="keepalived.service", state="active", host="a1"}', values: 1x4 stale}
+      - {series: 'node_systemd_unit_state{name="keepalived.service", state="active", host="b1"}', values: 1x10}
+      - {series: 'node_systemd_unit_state{name="keepalived.service", state="active", host="c1"}', values: 1x10}
       - {series: 'up{job="node_exporter", host="a1"}', values: 1x10}
+      - {series: 'up{job="node_exporter", host="b1"}', values: 1x10}
+      - {series: 'up{job="node_exporter", host="c1"}', values: 1x10}
     alert_rule_test:
       - {eval_time: 5m, alertname: VirtualIpUnassigned, exp_alerts: []}
       - eval_time: 6m

@@ -129,13 +129,13 @@ tests:
               summary: "No PostgreSQL member reports a running leader: writes fail"
               runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#postgresqlleaderless
 
-  # The metrics disappear on all members.
+  # All members go down while Prometheus restarts, so no series is marked stale.
   - interval: 1m
     input_series:
       - {series: 'up{job="postgresql/patroni", host="a1"}', values: 1x4 0x5}
       - {series: 'up{job="postgresql/haproxy", host="a1"}', values: 1x10}
-      - {series: 'patroni_primary{job="postgresql/patroni", host="a1"}', values: 1x4 stale}
-      - {series: 'patroni_postgres_running{job="postgresql/patroni", host="a1"}', values: 1x4 stale}
+      - {series: 'patroni_primary{job="postgresql/patroni", host="a1"}', values: 1x4}
+      - {series: 'patroni_postgres_running{job="postgresql/patroni", host="a1"}', values: 1x4}
       - {series: 'haproxy_backend_active_servers{proxy="leader", host="a1"}', values: 1x4 0x5}
     alert_rule_test:
       - {eval_time: 5m, alertname: PostgresqlLeaderless, exp_alerts: []}
@@ -151,6 +151,8 @@ tests:
   # A second leader appears, and the proxy on b1 finds none.
   - interval: 1m
     input_series:
+      - {series: 'up{job="postgresql/patroni", host="a1"}', values: 1x10}
+      - {series: 'up{job="postgresql/patroni", host="b1"}', values: 1x10}
       - {series: 'up{job="postgresql/haproxy", host="a1"}', values: 1x10}
       - {series: 'up{job="postgresql/haproxy", host="b1"}', values: 1x10}
       - {series: 'patroni_primary{job="postgresql/patroni", host="a1"}', values: 1x10}

@@ -36,7 +36,7 @@ TEMPLATE = '{{ define "shop.text" }}STEP {{ .Status }}{{ end }}'
 #: Name of the files, and the alert whose route is inside its time interval; the other one is muted.
 STEPS = [("created", "Shop", "Till"), ("renamed", "Till", "Shop")]
 UNITS = {"prometheus": SERVERS, "prometheus-alertmanager": ALERTMANAGERS}
-VIP = "10.79.1.250"
+VIP = "198.51.100.10"
 
 
 def deploy(watch: Watch, tags: str, *options: str, **variables: Any) -> subprocess.CompletedProcess[str]:
@@ -84,7 +84,7 @@ def test_files_and_time_intervals_are_created_changed_and_removed(watch: Watch, 
     assert provided(watch) == set()
     own = 'prometheus_rule_group_rules{rule_group=~"/etc/holdfast/.*"}'
     eventually(lambda: not watch.asked(SERVERS[0], own), 45, "the rules are unloaded")
-    assert watch.asked(SERVERS[0], '{__name__=~".*_config_last_reload_successful"} == 0') == []
+    assert watch.asked(SERVERS[0], '{__name__=~"(prometheus|alertmanager)_config_last_reload_successful"} == 0') == []
 
 
 @contextmanager

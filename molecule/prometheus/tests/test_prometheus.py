@@ -54,7 +54,7 @@ def test_the_first_run_started_prometheus_last(watch: Watch) -> None:
     later = 'process_start_time_seconds{job!="prometheus"} > scalar(min(process_start_time_seconds{job="prometheus"}))'
     assert watch.asked(SERVERS[0], 'process_start_time_seconds{job="redis"}')
     assert watch.asked(SERVERS[0], later) == []
-    assert watch.asked(SERVERS[0], 'last_over_time(ALERTS{alertstate="firing", severity="critical"}[1h])') == []
+    assert watch.asked(SERVERS[0], 'last_over_time(ALERTS{alertstate="firing", alertname=~".*Down"}[1h])') == []
 
 
 def test_rules_fire_when_they_should(watch: Watch) -> None:

@@ -25,8 +25,8 @@ OPTIONAL = re.compile(
     r"node_md_|prometheus_remote_storage_|redis_cluster_|elasticsearch_(ilm|clustersettings)_|rabbitmq_shovel_"
     r"|rabbitmq_detailed_raft_term$"
 )
-#: Alerts about the disk and memory that a lab shares with the machine.
-MACHINE = "Disk.*|ElasticsearchDiskWatermark|HostMemoryLow|OomKill"
+#: Alerts about the disk and memory that a lab shares with the machine, and about the pager that did not listen yet.
+IGNORED = "AlertsUndelivered|Disk.*|ElasticsearchDiskWatermark|HostMemoryLow|OomKill"
 
 
 def named(expression: str) -> set[str]:
@@ -74,7 +74,7 @@ def test_no_alert_is_firing_or_pending_on_a_healthy_site(watch: Watch) -> None:
 
     def quiet() -> bool:
         assert watch.asked(server, "prometheus_rule_group_last_evaluation_timestamp_seconds == 0") == []
-        alerts = watch.asked(server, f'ALERTS{{alertname!~"{MACHINE}"}}')
+        alerts = watch.asked(server, f'ALERTS{{alertname!~"{IGNORED}"}}')
         assert [one["metric"]["alertname"] for one in alerts] == ["Watchdog"], alerts
         return True
 

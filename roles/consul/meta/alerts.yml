@@ -4,7 +4,7 @@ groups:
     rules:
       # Also when no server reports the metric.
       - alert: ConsulLeaderless
-        expr: group(up{job="consul"}) unless on () consul_server_isLeader{job="consul"} == 1
+        expr: group(up{job="consul"}) unless on () (consul_server_isLeader{job="consul"} == 1 and on (job, host) up == 1)
         for: 1m
         labels: {severity: critical, service: consul}
         annotations:

@@ -27,7 +27,7 @@ groups:
 
       # When its health request fails, the exporter omits these metrics and still responds with status 200.
       - alert: ElasticsearchMasterless
-        expr: group(up{job="elasticsearch"}) unless on () elasticsearch_cluster_health_number_of_nodes{job="elasticsearch"}
+        expr: group(up{job="elasticsearch"}) unless on () (elasticsearch_cluster_health_number_of_nodes{job="elasticsearch"} and on (job, host) up == 1)
         for: 2m
         labels: {severity: critical, service: elasticsearch}
         annotations:

@@ -12,7 +12,7 @@ groups:
 
       # Members that are down or do not report the metric count as leaderless.
       - alert: EtcdQuorumLost
-        expr: (count(etcd_server_has_leader{job="etcd"} == 1) or vector(0)) <= count(up{job="etcd"}) / 2
+        expr: (count(etcd_server_has_leader{job="etcd"} == 1 and on (job, host) up == 1) or vector(0)) <= count(up{job="etcd"}) / 2
         for: 1m
         labels: {severity: critical, service: etcd}
         annotations:

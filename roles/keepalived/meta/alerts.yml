@@ -5,7 +5,7 @@ groups:
       # The lookup alert_rules records holdfast_virtual_ip_info from the inventory, for each host that may hold an address.
       - record: address:virtual_ip_holders:count
         expr: >-
-          count by (address) (holdfast_virtual_ip_info and on (address, host) node_network_address_info)
+          count by (address) (holdfast_virtual_ip_info and on (address, host) node_network_address_info and on (host) up{job="node_exporter"} == 1)
           or 0 * group by (address) (holdfast_virtual_ip_info)
 
       - alert: VirtualIpUnassigned

@@ -105,7 +105,7 @@ groups:
       # Mount points that have been writable. One is forgotten an hour after it is unmounted.
       - record: mount:node_filesystem_writable:seen
         expr: >-
-          group by (host, mountpoint) (node_filesystem_readonly{fstype=~"ext[234]|xfs|btrfs|zfs"} == 0)
+          group by (host, mountpoint) (min_over_time(node_filesystem_readonly{fstype=~"ext[234]|xfs|btrfs|zfs"}[10m]) == 0)
           or last_over_time(mount:node_filesystem_writable:seen[1h]) and on (host, mountpoint) last_over_time(node_filesystem_readonly[1h])
 
       - alert: HostMemoryLow

@@ -65,10 +65,12 @@ groups:
           summary: "No standby of {{ $labels.scope }} confirms what PostgreSQL writes: losing the leader now loses data"
           runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#nosynchronousstandby
 
+      # `up` is checked too: if a member goes down while Prometheus restarts, its last samples stay visible for 5 minutes.
       - record: host:patroni_leader:running
         expr: >-
           group by (host) (
             (patroni_primary == 1 or patroni_standby_leader == 1) and patroni_postgres_running{job="postgresql/patroni"} == 1
+            and on (job, host) up == 1
           )
 
       # Also when no member reports the metrics.

@@ -13,7 +13,7 @@ groups:
 
       # Also when no member reports the metric.
       - alert: RedisPrimaryMissing
-        expr: group(up{job="redis"}) unless on () redis_instance_info{job="redis", role="master"}
+        expr: group(up{job="redis"}) unless on () (redis_instance_info{job="redis", role="master"} and on (job, host) up == 1)
         for: 1m
         labels: {severity: critical, service: redis}
         annotations:
