@@ -18,3 +18,4 @@ bugfixes:
     there are backups of more than one cluster.
   - consul_agent - ``upgrade`` waits for the servers, and restarts agents that an interrupted upgrade left running.
   - consul_names - the name server returns to ``/etc/resolv.conf`` when that is rewritten, and ``verify`` names the cause.
+  - consul - a peering is deleted when it is no longer in ``consul_peers``, if a run of this release established it.

@@ -93,7 +93,9 @@ options:
     type: dict
     default: {}
   peers:
-    description: The Consul of other sites to join, by name, each with the token that was made there for this one.
+    description:
+      - The Consul of other sites to join, by name, each with the token that was made there for this one.
+      - A peering that O(owner) established is deleted when it is no longer listed.
     type: dict
     default: {}
   kv:
@@ -188,7 +190,7 @@ def reconcile(given: dict[str, Any], wishes: model.Wishes, *, check: bool) -> tu
         else:
             done = state.reconcile(client, wishes)
         more = state.keep_servers(client, len(given["members"]), check=check)
-        more += state.join(client, given["peers"], check=check)
+        more += state.join(client, given["peers"], given["owner"], check=check)
         turns = state.ring(client, given["gossip"], given["former_gossip"])
         if not check:
             keyring.carry_out(client, turns)

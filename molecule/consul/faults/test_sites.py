@@ -44,7 +44,8 @@ def token(consul: Consul) -> Iterator[str]:
         yield lab.run(HOST, f"{SOUTH} peering generate-token -name north").strip()
     finally:
         lab.run(HOST, "systemctl stop south; rm -rf /var/tmp/south; systemctl restart nftables")
-        consul.cli("peering delete -name south", check=False)
+        for name in ("south", "by-hand"):
+            consul.cli(f"peering delete -name {name}", check=False)
 
 
 def test_a_name_leads_to_another_site_when_nobody_serves_here(consul: Consul, token: str, tmp_path: Path) -> None:
@@ -63,6 +64,8 @@ def test_a_name_leads_to_another_site_when_nobody_serves_here(consul: Consul, to
     eventually(lambda: leads_to("10.98.0.1"), 30, "the name leads to who serves here")
     consul.cli("services deregister -id till")
     eventually(lambda: leads_to("10.99.0.1"), 30, "the name leads to the south again")
+    consul.cli("peering generate-token -name by-hand")
     good(consul.play("site"))
     assert not leads_to("10.99.0.1")
+    eventually(lambda: [one["Name"] for one in consul.api("peerings")] == ["by-hand"], 30, "only south is deleted")
     assert "till" not in consul.cli("kv get -recurse holdfast/shop/queries", check=False)

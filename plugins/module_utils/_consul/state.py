@@ -314,17 +314,28 @@ def reconcile(client: Client, wishes: Wishes) -> Plan:
     return done
 
 
-def join(client: Client, peers: Mapping[str, str], *, check: bool) -> list[str]:
-    """Join the Consul of other sites: the token that each has made, by its name. What was done, in words.
+def join(client: Client, peers: Mapping[str, str], owner: str, *, check: bool) -> list[str]:
+    """Establish the declared peerings, and delete the owner's others. Returns a description of each change.
 
-    A token counts once, so one that is joined already is left alone, in whatever state it is.
+    peers: the peering token of each site, by name. A token works once, so an existing peering is never changed.
     """
-    known = {one["Name"] for one in client.get(path("peerings"), absent=()) or ()} if peers else set()
+    try:
+        found = client.get(path("peerings"), absent=()) or ()
+    except Failed as error:
+        if peers or "peering must be enabled" not in str(error):
+            raise
+        return []
+    known = {one["Name"]: one.get("Meta") or {} for one in found if one.get("State") != "DELETING"}
+    mark = {"holdfast-owner": owner}
     missing = [name for name in peers if name not in known]
-    for name in missing:
-        if not check:
-            client.write("POST", path("peering/establish"), {"PeerName": name, "PeeringToken": peers[name].strip()})
-    return [f"join the Consul of {name}" for name in missing]
+    surplus = [name for name, meta in known.items() if name not in peers and meta == mark]
+    if not check:
+        for name in missing:
+            body = {"PeerName": name, "PeeringToken": peers[name].strip(), "Meta": mark}
+            client.write("POST", path("peering/establish"), body)
+        for name in surplus:
+            client.write("DELETE", path("peering", name))
+    return [f"join the Consul of {name}" for name in missing] + [f"delete the peering {name}" for name in surplus]
 
 
 def keep_servers(client: Client, size: int, *, check: bool) -> list[str]:
