@@ -18,3 +18,4 @@ bugfixes:
   - grafana - values with ``#`` or ``;`` are quoted in ``grafana.ini``, lists are joined, and line breaks are refused.
   - node_exporter - file systems under ``/mnt`` are monitored.
   - silence - takes comma-separated values, and reports hosts, zones and services that the site does not have.
+  - The alert CopyOld and ``verify`` follow ``<service>_backup_calendar`` and ``postgresql_backup_every``. A daily schedule used to page every day.

@@ -7,6 +7,8 @@ tests:
       - {series: 'holdfast_backup_finished_timestamp_seconds{service="postgresql", store="backup-a1", host="data-a1"}', values: 0x20}
       - {series: 'holdfast_backup_finished_timestamp_seconds{service="postgresql", store="backup-b1", host="data-a1"}', values: 0x20}
       - {series: 'holdfast_backup_finished_timestamp_seconds{service="postgresql", store="backup-b1", host="data-b1"}', values: 21600x20}
+      - {series: 'holdfast_backup_finished_timestamp_seconds{service="postgresql", store="daily", host="data-a1"}', values: 0x20}
+      - {series: 'holdfast_backup_interval_seconds{service="postgresql", store="daily", host="data-a1"}', values: 86400x20}
     alert_rule_test:
       - {eval_time: 13h, alertname: CopyOld, exp_alerts: []}
       - eval_time: 14h

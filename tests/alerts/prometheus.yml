@@ -98,6 +98,22 @@ tests:
               summary: backup-a1 has had no new copy of redis for hours
               runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#copyold
 
+  # A daily backup is not late after a few hours.
+  - interval: 5m
+    input_series:
+      - {series: 'holdfast_backup_time_seconds{service="redis", repository="backup-a1", host="data-a1"}', values: 0x330}
+      - {series: 'holdfast_backup_success{service="redis", repository="backup-a1", host="data-a1"}', values: 1x330}
+      - {series: 'holdfast_backup_interval_seconds{service="redis", repository="backup-a1", host="data-a1"}', values: 86400x330}
+    alert_rule_test:
+      - {eval_time: 26h, alertname: CopyOld, exp_alerts: []}
+      - eval_time: 27h
+        alertname: CopyOld
+        exp_alerts:
+          - exp_labels: {severity: critical, service: redis, repository: backup-a1}
+            exp_annotations:
+              summary: backup-a1 has had no new copy of redis for hours
+              runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#copyold
+
   # The last member goes down. A job with one member is left to MemberDown.
   - interval: 1m
     input_series:

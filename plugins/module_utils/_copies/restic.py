@@ -31,6 +31,7 @@ from typing import Any
 NOT_MY_TURN = 75  # what a service's program ends with when another member makes the copy (EX_TEMPFAIL)
 NO_REPOSITORY = 10  # restic's exit status (https://restic.readthedocs.io/en/stable/075_scripting.html#exit-codes)
 MANIFEST = "manifest.json"
+TIMERS = Path("/etc/systemd/system")
 # Copies that a person or an upgrade asked for are the way back from what comes next: they count days, not hours.
 DEMANDED = "on-demand"
 DEMANDED_DAYS = 14
@@ -117,6 +118,19 @@ def choose(copies: Sequence[Copy], wanted: str = "") -> Copy:
     return before[-1]
 
 
+def interval(settings: Settings, last: float) -> float:
+    """Seconds from a backup at `last` until its timer starts the next one, and at least `settings.every`."""
+    try:
+        timer = (TIMERS / f"holdfast-backup-{settings.service}.timer").read_text(encoding="utf-8")
+        calendar = timer.partition("\nOnCalendar=")[2].partition("\n")[0]
+        argv = ["systemd-analyze", "calendar", f"--base-time=@{last:.0f}", "--", calendar]
+        output = subprocess.run(argv, capture_output=True, text=True, timeout=30, check=True).stdout
+    except (OSError, subprocess.SubprocessError):
+        return settings.every
+    found = re.search(r"(\d{4}-\d\d-\d\d \d\d:\d\d:\d\d) UTC", output.partition("Next elapse")[2])
+    return max(settings.every, when(found[1]) - last if found else 0)
+
+
 def judge(
     settings: Settings, copies: Mapping[str, Sequence[Copy] | str], *, since: float, now: float, grace: float = 1.5
 ) -> list[str]:
@@ -132,16 +146,18 @@ def judge(
             problems.append(f"repository {name}: {found}")
             continue
         newest = max((copy.time for copy in found), default=0.0)
-        if now - max(newest, since) > grace * settings.every:
+        last = max(newest, since)
+        due = interval(settings, last)
+        if now - last > due + (grace - 1) * settings.every:
             age = f"the newest copy is {(now - newest) / 3600:.1f} h old" if newest else "there is no copy"
-            problems.append(f"repository {name}: {age}, and every {settings.every / 3600:g} h one is due")
+            problems.append(f"repository {name}: {age}, and every {due / 3600:.3g} h one is due")
     return problems
 
 
 def metrics(settings: Settings, outcome: Mapping[str, Mapping[str, Any]], size: int) -> str:
     """The outcome of a round in the text format of Prometheus.
 
-    The exporter drops values whose name has another explanation in another file: PostgreSQL's copies share two of them.
+    The exporter drops values whose name has another explanation in another file: PostgreSQL shares three of them.
     """
     results = [
         (f'service="{settings.service}",repository="{name}"', result) for name, result in sorted(outcome.items())
@@ -150,6 +166,9 @@ def metrics(settings: Settings, outcome: Mapping[str, Mapping[str, Any]], size: 
         ("success", "Whether the newest attempt worked"): [(key, int(not one["error"])) for key, one in results],
         ("time_seconds", "When the newest attempt began"): [(key, f"{one['time']:.0f}") for key, one in results],
         ("duration_seconds", "How long it took"): [(key, one["seconds"]) for key, one in results],
+        ("interval_seconds", "Time until the next backup is due"): [
+            (key, f"{interval(settings, one['time']):.0f}") for key, one in results
+        ],
         ("bytes", "Size of the newest copy"): [(f'service="{settings.service}"', size)],
     }
     lines = []

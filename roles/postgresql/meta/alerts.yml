@@ -2,8 +2,12 @@
 groups:
   - name: postgresql
     rules:
+      # Two backups in a row are missing. Earlier releases report no interval.
       - alert: CopyOld
-        expr: time() - max by (service, store) (holdfast_backup_finished_timestamp_seconds) > 13 * 3600
+        expr: >-
+          time() - max by (service, store) (holdfast_backup_finished_timestamp_seconds)
+          and time() - max by (service, store) (holdfast_backup_finished_timestamp_seconds
+          + 2 * (holdfast_backup_interval_seconds or holdfast_backup_finished_timestamp_seconds * 0 + 6 * 3600)) > 3600
         labels: {severity: critical}
         annotations:
           summary: "{{ $labels.store }} has had no new copy of {{ $labels.service }} for {{ $value | humanizeDuration }}"

@@ -58,9 +58,11 @@ groups:
           runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#servicedown
 
       # The newest good copy in each store, whichever host made it. A failed attempt counts as none, so one of them is waited for.
-      # Not with backup_store: a site with only external repositories does not have that service.
+      # Not with backup_store: a site with only external repositories does not have that service. Earlier releases report no interval.
       - alert: CopyOld
-        expr: time() - max by (service, repository) (holdfast_backup_time_seconds * holdfast_backup_success) > 2 * 3600
+        expr: >-
+          time() - max by (service, repository) (holdfast_backup_success
+          * (holdfast_backup_time_seconds + (holdfast_backup_interval_seconds or holdfast_backup_time_seconds * 0 + 3600))) > 3600
         for: 90m
         labels: {severity: critical}
         annotations:

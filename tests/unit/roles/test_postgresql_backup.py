@@ -203,10 +203,11 @@ def test_a_store_that_comes_back_gets_wal_again_and_stays_marked_until_its_next_
 
 def test_metrics(program: ModuleType) -> None:
     copy = {"label": "x", "stop": 1800000000, "seconds": 6.1, "bytes": 31, "stored_bytes": 4}
-    text = program.metrics("lab", {"a": copy, "b": {"error": "down"}})
+    text = program.metrics("lab", {"a": copy, "b": {"error": "down"}}, 86400)
     labels = 'service="postgresql",stanza="lab",store='
     assert f'holdfast_backup_success{{{labels}"a"}} 1\nholdfast_backup_success{{{labels}"b"}} 0\n' in text
     assert text.count("_duration_seconds{") == 1
+    assert f'holdfast_backup_interval_seconds{{{labels}"a"}} 86400\n' in text
     assert text.endswith("\n")
 
 

@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import json
 import os
+import shutil
 import stat
 import threading
 from pathlib import Path
@@ -78,6 +79,26 @@ def settings(tmp_path: Path, **more: Any) -> Settings:
 )
 def test_judge(tmp_path: Path, copies: dict[str, list[Copy] | str], since: float, problems: list[str]) -> None:
     assert restic.judge(settings(tmp_path), copies, since=since, now=10000.0) == problems
+
+
+@pytest.mark.skipif(not shutil.which("systemd-analyze"), reason="systemd-analyze is not installed")
+@pytest.mark.parametrize("zone", ["UTC", "JST-9"])
+@pytest.mark.parametrize(
+    ("calendar", "hours"),
+    [("hourly", 1), ("*:0/5", 1), ("*-*-* 02:00 UTC", 24), ("Mon..Fri 02:00 UTC", 72), ("now and then", 1)],
+)
+def test_a_backup_is_late_by_the_calendar_of_its_timer(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, zone: str, calendar: str, hours: int
+) -> None:
+    monkeypatch.setenv("TZ", zone)
+    monkeypatch.setattr(restic, "TIMERS", tmp_path)
+    (tmp_path / "holdfast-backup-demo.timer").write_text(f"[Timer]\nOnCalendar={calendar}\n", encoding="utf-8")
+    friday = restic.when("2026-11-20T02:00:00Z")
+    given, copies = settings(tmp_path), {name: [Copy(name, "1", friday)] for name in "ab"}
+    assert restic.judge(given, copies, since=0, now=friday + hours * 3600 + 1700) == []
+    assert len(restic.judge(given, copies, since=0, now=friday + hours * 3600 + 1900)) == 2
+    text = restic.metrics(given, {"a": {"error": "", "time": friday, "seconds": 1}}, 1)
+    assert f'holdfast_backup_interval_seconds{{service="demo",repository="a"}} {hours * 3600}\n' in text
 
 
 @pytest.fixture

@@ -455,16 +455,17 @@ def run(given: Mapping[str, Any], *, only_due: bool) -> int:
         done = {"leader": True, "finished": time.time(), "stores": stores}
         write("run.json", json.dumps(done, indent=1) + "\n")
         for name in ("metrics/backup.prom", "backup.prom"):  # the second one is where collectors of before read it
-            write(name, metrics(given["stanza"], stores))
+            write(name, metrics(given["stanza"], stores, given["every"]))
     return int(all("error" in entry for entry in stores.values()))
 
 
-def metrics(stanza: str, stores: Mapping[str, Mapping[str, Any]]) -> str:
+def metrics(stanza: str, stores: Mapping[str, Mapping[str, Any]], every: float) -> str:
     """The last run as a file for a metrics collector, in the text format of Prometheus."""
     figures: list[tuple[str, str, Callable[[Mapping[str, Any]], Any]]] = [
         ("success", "Whether the newest attempt worked", lambda entry: int("error" not in entry)),
         ("finished_timestamp_seconds", "When the newest copy was finished", lambda entry: entry.get("stop")),
         ("duration_seconds", "How long it took", lambda entry: entry.get("seconds")),
+        ("interval_seconds", "Time until the next backup is due", lambda _: every),
         ("size_bytes", "Size of the database in it", lambda entry: entry.get("bytes")),
         ("stored_bytes", "Size of it in the store", lambda entry: entry.get("stored_bytes")),
     ]
