@@ -1,5 +1,6 @@
 ---
 rule_files: [../../roles/blackbox_exporter/meta/alerts.yml]
+group_eval_order: [probes, holdfast/blackbox_exporter/slow]
 evaluation_interval: 1m
 tests:
   # One asker that gets no answer is the asker's trouble.

@@ -1,5 +1,6 @@
 ---
 rule_files: [../../roles/node_exporter/meta/alerts.yml]
+group_eval_order: [node_exporter, holdfast/node_exporter/slow]
 evaluation_interval: 1m
 tests:
   - interval: 1m

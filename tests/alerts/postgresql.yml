@@ -1,5 +1,6 @@
 ---
 rule_files: [../../roles/postgresql/meta/alerts.yml]
+group_eval_order: [postgresql, holdfast/postgresql/slow]
 evaluation_interval: 1m
 tests:
   - interval: 1h

@@ -1,5 +1,6 @@
 ---
 rule_files: [../../roles/rabbitmq/meta/alerts.yml]
+group_eval_order: [rabbitmq, holdfast/rabbitmq/slow]
 evaluation_interval: 1m
 tests:
   - interval: 1m

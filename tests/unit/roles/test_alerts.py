@@ -58,6 +58,15 @@ def test_an_alert_tells_its_service_or_its_host(path: Path) -> None:
         assert known & alert["exp_labels"].keys(), alert
 
 
+@pytest.mark.parametrize("path", RULES, ids=name)
+def test_groups_with_recording_rules_are_tested_in_a_fixed_order(path: Path) -> None:
+    """Otherwise promtool evaluates them in a random one."""
+    groups = yaml.safe_load(path.read_text(encoding="utf-8"))["groups"]
+    cases = yaml.safe_load((ROOT / f"tests/alerts/{path.parts[-3]}.yml").read_text(encoding="utf-8"))
+    if len(groups) > 1 and any("record" in rule for group in groups for rule in group["rules"]):
+        assert cases.get("group_eval_order") == [group["name"] for group in groups]
+
+
 @pytest.fixture(scope="session")
 def promtool() -> str:
     """The machine's own program, or that of Debian's package, which is unpacked and not installed."""
