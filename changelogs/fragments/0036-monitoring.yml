@@ -7,6 +7,7 @@ minor_changes:
     New variables ``prometheus_rule_files``, ``prometheus_runbook_url``, ``alertmanager_time_intervals``, ``alertmanager_template_files``,
     ``alertmanager_templates``, ``grafana_dashboard_files`` and ``grafana_dashboard_folder``.
   - Prometheus, Alertmanager and Grafana restart one member at a time, and only while the others are ready.
+  - grafana - ``grafana_logs`` adds data sources for the site's logs and traces. Its certificate is reissued once, with a rolling restart.
   - dashboards - the charts of a young site start at its oldest data.
 bugfixes:
   - Alerts about outages also fire when their metric disappears.

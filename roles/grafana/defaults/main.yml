@@ -5,6 +5,9 @@ grafana_port: "{{ lookup('holdfast.platform.port', 'grafana', 'web') }}"
 # The Prometheus servers that it asks: `name` and `address` each.
 grafana_prometheus: "{{ lookup('holdfast.platform.hosts', 'prometheus') }}"
 
+# Whether to add data sources for the site's logs and traces. Every Grafana user can then read them, audit logs included.
+grafana_logs: false
+
 # Dashboards, as P(holdfast.platform.dashboards#lookup) gives them.
 grafana_dashboards: "{{ lookup('holdfast.platform.dashboards') }}"
 

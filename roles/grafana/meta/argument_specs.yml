@@ -12,6 +12,11 @@ argument_specs:
         description: The Prometheus servers that it asks, with name and address each. By default the group prometheus.
         type: list
         elements: dict
+      grafana_logs:
+        description: Whether to add data sources for the site's logs and traces. Every Grafana user can then read them, audit
+          logs included.
+        type: bool
+        default: false
       grafana_dashboards:
         description: Dashboards, as P(holdfast.platform.dashboards#lookup) gives them. By default those of all services of
           the site.

@@ -11,9 +11,9 @@ secrets:
   admin: {length: 32, rotation: replace}       # what people log in with, as `admin`
   key: {length: 32, rotation: none}            # what Grafana encrypts passwords of data sources with
 certificates:
-  grafana: {owner: grafana, usage: [server], names: [grafana], ports: [web]}
-connects: {prometheus: web}
-reads: [prometheus/web]
+  grafana: {owner: grafana, usage: [server, client], names: [grafana], ports: [web]}
+connects: {prometheus: web, elasticsearch: http, loki: http, jaeger: web}
+reads: [prometheus/web, logs/reader]
 probe: {port: web, path: /api/health}
 inputs:
   grafana_teams: {email: str, folders: dict}

@@ -41,11 +41,4 @@ __grafana_own:
   news: {news_feed_enabled: false}
 
 __grafana_stopped: "{{ 'start ' ~ __grafana_unit in __grafana_pending.steps | default([]) }}"
-# Not from the lookup `guard`, which needs a client certificate: Grafana has none, and asks for none.
-__grafana_guard:
-  kind: replicas
-  name: "{{ inventory_hostname }}"
-  members: >-
-    {{ dict(__grafana_members | map(attribute='name')
-    | zip(__grafana_members | holdfast.platform.endpoints(grafana_port) | map('regex_replace', '$', '/api/health'))) }}
-  access: {ca: "{{ __grafana_pki }}/ca.crt", certificate: "{{ __grafana_pki }}/grafana.crt", key: "{{ __grafana_pki }}/grafana.key"}
+__grafana_guard: "{{ lookup('holdfast.platform.guard', 'grafana', lock=false) }}"

@@ -25,6 +25,17 @@ PROVIDERS = "etc/grafana/provisioning/dashboards/holdfast.yml"
 QUERIES = "etc/holdfast/grafana/queries.yml"
 
 
+def test_data_sources_for_logs_and_traces(tmp_path: Path) -> None:
+    services = ("alertmanager", "prometheus", "elasticsearch", "logs", "jaeger", "grafana")
+    found = shown(tmp_path, "grafana", site(*services), {SOURCES: f"{SOURCES}.j2"}, grafana_logs="yes")
+    sources = {one["uid"]: one for one in yaml.safe_load(found[SOURCES])["datasources"]}
+    assert {one["type"] for one in sources.values()} == {"prometheus", "elasticsearch", "jaeger"}
+    assert sources["logs-db2"]["url"] == "https://10.0.2.11:9200"
+    assert sources["logs-db2"]["basicAuthUser"] == "holdfast-logs-reader"
+    assert sources["jaeger-db3"]["url"] == "https://10.0.3.11:16686"
+    assert sources["jaeger-db3"]["secureJsonData"]["tlsClientKey"] == "$__file{/etc/holdfast/pki/grafana/grafana.key}"
+
+
 def test_the_files(tmp_path: Path, promtool: str) -> None:
     shows = {name: f"{name}.j2" for name in ("etc/grafana/grafana.ini", SOURCES, QUERIES, PROVIDERS)}
     shows |= {"files": "{{ __grafana_files }}"}
