@@ -3,9 +3,10 @@
 # mirror:  artifacts that are built first, if this machine's mirror lacks them.
 # vendor:  a package that only its vendor publishes. Without it in the mirror the scenario is skipped.
 scenarios:
+  ca_rotation: {mirror: &full [consul, collector]}
   consul: {mirror: [consul]}
   elasticsearch: {minutes: 9, mirror: &logs [collector, jaeger]}
-  full: {minutes: 16, mirror: &full [consul, collector]}
+  full: {minutes: 16, mirror: *full}
   kong: {vendor: kong}
   kong_database: {vendor: kong}
   kubernetes:
@@ -23,4 +24,4 @@ scenarios:
 # Further names for SCENARIO=.
 aliases:
   edge: [nginx, kong, kong_database]
-  monitoring: [prometheus]
+  monitoring: [prometheus, alerts]

@@ -1,5 +1,5 @@
 ---
-# A pair of servers in two zones asks all services of a small site, and an alert reaches a person. Its site is inventories/monitoring.
+# A pair of servers in two zones asks all services of a small site. Its site is inventories/monitoring.
 scenario:
   name: prometheus
 ansible:

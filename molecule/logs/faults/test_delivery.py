@@ -9,8 +9,6 @@ import secrets
 from collections.abc import Iterator
 from contextlib import contextmanager
 
-import pytest
-
 from molecule.logs.conftest import Logs
 from tests.rotations import rotate
 from tests.runs import good
@@ -56,7 +54,6 @@ def test_verify_names_the_host_whose_delivery_has_stalled(logs: Logs) -> None:
     assert "test-unrelated" not in done.stdout
 
 
-@pytest.mark.contract
 def test_logs_arrive_after_a_ca_rotation(logs: Logs) -> None:
     hosts, mark = logs.hosts, secrets.token_hex(6)
     roots = logs.lab.run(hosts[0], "cat /etc/holdfast/ca.crt")

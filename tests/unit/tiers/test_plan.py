@@ -59,7 +59,7 @@ def test_every_step_of_a_scenario_has_its_playbook(directory):
 
 def test_an_unknown_scenario_is_refused(capsys):
     assert command.main(["molecule", "--scenario", "postgres"]) == 2
-    assert "error: SCENARIO=postgres is unknown; known: base, " in capsys.readouterr().err
+    assert "error: SCENARIO=postgres is unknown; known: alerts, base, " in capsys.readouterr().err
 
 
 def test_host_scripts_are_found_by_suffix_or_shebang(tmp_path):

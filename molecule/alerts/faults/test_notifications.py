@@ -1,0 +1,53 @@
+# Copyright: (c) 2026, Holdfast contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""A failure and its end are each reported once, unless they are silenced."""
+
+from __future__ import annotations
+
+import json
+
+from molecule.prometheus.conftest import Watch
+from tests.integration.conftest import ROOT
+from tests.runs import good
+from tests.waiting import eventually
+
+HOST, SILENCED = "data-c1", "data-b1"
+#: Seconds: the rule waits for 120, and all that comes before and after may take 45.
+DUE = 165
+CLIENT = "--http.config.file=/etc/holdfast/alertmanager/client.yml --alertmanager.url=https://$(hostname -f):9093"
+
+
+def test_a_member_that_is_down_is_reported_unless_it_is_silenced(watch: Watch) -> None:
+    silenced = f"amtool {CLIENT} -o json alert query --silenced alertname=MemberDown host={SILENCED}"
+    good(watch.lab.make("silence", f"HOST=data-a1,{SILENCED}", "FOR=10m", "WHY=a test"))
+    watch.lab.run(SILENCED, "systemctl stop prometheus-redis-exporter")
+    watch.lab.run(HOST, "systemctl stop redis-server")
+    try:
+        fired = eventually(lambda: watch.heard("MemberDown", host=HOST), DUE, "the pager is notified")
+        eventually(lambda: json.loads(watch.lab.run("watch-a1", silenced)), 45, "the other alert is silenced")
+    finally:
+        watch.lab.run(SILENCED, "systemctl start prometheus-redis-exporter")
+        watch.lab.run(HOST, "systemctl start redis-server")
+    assert [one["status"] for one in fired] == ["firing"]
+    assert fired[0]["path"] == "/pager"
+    assert fired[0]["annotations"]["summary"] == f"redis on {HOST} has not answered for 2 minutes"
+    eventually(lambda: watch.heard("MemberDown", host=HOST)[-1]["status"] == "resolved", 90, "the alert is resolved")
+    good(watch.lab.make("unsilence", f"HOST=data-a1,{SILENCED}"))
+    assert len(watch.heard("MemberDown", host=HOST)) == 2, "one notification each"
+    assert watch.heard("MemberDown", host=SILENCED) == []
+
+
+def test_a_lost_zone_is_told_once(watch: Watch) -> None:
+    """One of two Prometheus and two of three Alertmanagers are left; then all have to agree again."""
+    lost = [host for host in watch.lab.containers if host.endswith("-b1")]
+    for host in lost:
+        watch.lab.stop(host)
+    try:
+        eventually(lambda: watch.heard("ZoneDown", zone="b"), DUE, "the pager is told")
+    finally:
+        for host in lost:
+            watch.lab.start(host)
+    eventually(lambda: watch.heard("ZoneDown", zone="b")[-1]["status"] == "resolved", 120, "the all-clear")
+    assert [one["status"] for one in watch.heard("ZoneDown", zone="b")] == ["firing", "resolved"]
+    good(watch.lab.play(ROOT / "playbooks/verify.yml", "--tags", "prometheus,alertmanager"))

@@ -1,0 +1,10 @@
+# Copyright: (c) 2026, Holdfast contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The test of the scenario `logs`, on a site with every service."""
+
+from __future__ import annotations
+
+from molecule.logs.faults.test_delivery import test_logs_arrive_after_a_ca_rotation
+
+__all__ = ["test_logs_arrive_after_a_ca_rotation"]
