@@ -80,3 +80,6 @@ def test_all_hosts_come_back_after_a_power_failure(consul: Consul) -> None:
             lab.start(host)
     eventually(consul.whole, 120, "all vote again")
     eventually(lambda: consul.resolves("shop.service.consul", "app-c1") == {lab.address("app-c1")}, 120, "shop is back")
+    members = {lab.address(host) for host in MEMBERS}
+    for host in (*hosts, "backup-a1"):
+        eventually(lambda host=host: consul.resolves("etcd.service.consul", host) == members, 60, "etcd is back")
