@@ -246,14 +246,17 @@ def main() -> None:
     given = module.params
     begin, successor = time.monotonic(), ""
     reasons: list[str] = []
+    enabled: list[member.Step] = []
     try:
         if given["restoring"] and not module.check_mode:
             alone.release(given["units"])
         elif given["state"] == "started" and not given["restoring"]:
             alone.check_held(given["units"])
-        if any(effect != "none" for effect in given["effects"].values()) and not module.check_mode:
-            run(["systemctl", "daemon-reload"])  # a bundle may have brought the unit files too
-        units = member.read_units(given["units"])
+        if module.check_mode:
+            units = member.read_units(given["units"])
+        else:
+            changed = any(effect != "none" for effect in given["effects"].values())
+            units, enabled = member.prepare(given["units"], enable=given["state"] == "started", changed=changed)
         if given["state"] == "started":
             steps = member.plan(units, {**given["effects"], **guard_options.overdue(given["guard"])})
         else:
@@ -261,9 +264,8 @@ def main() -> None:
         if module.check_mode:
             reasons = guard_options.foresee(module, given["guard"]) if stopped(steps) else []
         else:
-            if any(unit.stale == "yes" for unit in units):
-                run(["systemctl", "daemon-reload"])
             successor = guarded(given, steps)
+            steps = [*enabled, *steps]
             engine.carried_out(given["bundles"], given["effects"])
         for unit in units if given["state"] == "started" else ():
             if unit.forgotten:

@@ -25,6 +25,14 @@ UNITS = {
     "steps-bad": "[Service]\nType=notify\nExecStart=/bin/sh -c 'echo no such luck; exit 3'\n",
     "steps-idle": "[Unit]\nConditionPathExists=/no/such/path\n[Service]\nExecStart=/bin/sleep infinity\n",
 }
+#: Builds a package that starts its service without asking policy-rc.d, as some vendors' do. Input: the unit.
+EAGER = r"""
+set -e; mkdir -p /tmp/eager/{DEBIAN,usr/lib/systemd/system}; cd /tmp/eager
+cat > usr/lib/systemd/system/eager.service
+printf 'Package: eager\nVersion: 1\nArchitecture: all\nMaintainer: lab\nDescription: test\n' > DEBIAN/control
+printf '#!/bin/sh\nset -e\nsystemctl enable eager\nsystemctl restart eager\n' > DEBIAN/postinst
+chmod 755 DEBIAN/postinst; dpkg-deb -b . ../eager.deb
+"""
 
 
 class Step:
@@ -72,6 +80,17 @@ def test_packages_are_installed_once_and_start_nothing(lab: RunningLab, step: St
     again, changed = step("packages", **wanted)
     assert (again.returncode, changed) == (0, 0)
     assert lab.ssh(HOST, "test -e /etc/steps.conf", check=False).returncode == 1, "nothing was installed"
+
+
+def test_a_package_that_ignores_the_policy_starts_nothing(lab: RunningLab, step: Step) -> None:
+    lab.run(HOST, EAGER, UNITS["steps-good"])
+    try:
+        done, _ = step("packages", names=["/tmp/eager.deb"])
+        assert done.returncode == 0, done.stdout
+        state = lab.run(HOST, "systemctl show -p ActiveState,UnitFileState,NeedDaemonReload eager").split()
+        assert sorted(state) == ["ActiveState=inactive", "NeedDaemonReload=no", "UnitFileState=enabled"]
+    finally:
+        lab.run(HOST, "systemctl disable --now eager; dpkg --purge eager; rm -r /tmp/eager /tmp/eager.deb")
 
 
 def test_a_package_that_is_not_there_is_named(step: Step) -> None:

@@ -82,8 +82,7 @@ def arm(store: Store, txid: str, seconds: int) -> None:
         path = UNITS / f"{unit(store.name)}.{suffix}"
         path.write_text(text.format(**fields), encoding="utf-8")
         path.chmod(0o644)
-    _systemctl("daemon-reload")
-    _systemctl("enable", "--now", f"{unit(store.name)}.timer")
+    _systemctl("enable", "--now", f"{unit(store.name)}.timer")  # this reloads systemd before the start
 
 
 def disarm(store: Store) -> None:
@@ -92,7 +91,7 @@ def disarm(store: Store) -> None:
     if any(path.exists() for path in paths):
         # a timer that could not be stopped finds no journal, and does nothing
         with contextlib.suppress(Refused):
-            _systemctl("disable", "--now", f"{unit(store.name)}.timer")
+            _systemctl("disable", "--now", "--no-reload", f"{unit(store.name)}.timer")
         for path in paths:
             path.unlink(missing_ok=True)
         with contextlib.suppress(Refused):

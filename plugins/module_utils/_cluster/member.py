@@ -169,6 +169,21 @@ def ask(ready: Ready, timeout: float = 5) -> str:
     return "" if status in ready.statuses else f"{ready.url}: status {status}"
 
 
+def prepare(names: Sequence[str], *, enable: bool, changed: bool) -> tuple[list[Unit], list[Step]]:
+    """Enable units and bring systemd up to date, with one reload at most. Returns the units, and the steps done.
+
+    changed: unit files may have changed, also of other units.
+    """
+    units = read_units(names)
+    done = [step for step in plan(units, {}) if step.verb == "enable"] if enable else []
+    if done:  # online, each unit would cost up to three reloads
+        run(["systemctl", "enable", "--", *(step.unit for step in done)], env={"SYSTEMD_OFFLINE": "1"})
+    if done or changed or any(unit.stale == "yes" for unit in units):
+        run(["systemctl", "daemon-reload"])
+        units = read_units(names)
+    return units, done
+
+
 def carry_out(step: Step, timeout: float) -> None:
     """Do one step. Raises Failed with the unit's last words."""
     verb = ["reload-or-restart"] if step.verb == "reload" else [step.verb]

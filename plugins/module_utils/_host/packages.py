@@ -40,6 +40,9 @@ APT = [
 ]
 # needrestart must restart nothing, and nobody would read its scan of all processes.
 QUIET = {"DEBIAN_FRONTEND": "noninteractive", "NEEDRESTART_MODE": "l", "NEEDRESTART_SUSPEND": "1"}
+# With this, systemctl only changes files, as when an image is built. Package scripts then cannot start a service past
+# the policy, and do not reload systemd two or three times each.
+OFFLINE = {"SYSTEMD_OFFLINE": "1"}
 
 
 def missing(names: Iterable[str], status: str) -> list[str]:
@@ -62,14 +65,16 @@ def configured(output: str) -> list[str]:
     return sorted(set(re.findall(r"^Setting up ([^\s:]+)", output, re.MULTILINE)))
 
 
-def apt(*arguments: str, timeout: float = 600, check: bool = True, clock: Clock = REAL) -> Done:
+def apt(*arguments: str, timeout: float = 600, check: bool = True, offline: bool = False, clock: Clock = REAL) -> Done:
     """Run apt-get, as `run` does, when nobody else does.
 
     apt itself waits for the lock of dpkg alone, and fails at once for those of its lists and its archive.
+    offline: keep package scripts away from the running systemd; the caller reloads it afterwards.
     """
+    environment = {**QUIET, **OFFLINE} if offline else QUIET
     end = clock.now() + PATIENCE
     while True:
-        done = run([*APT, *arguments], env=QUIET, timeout=timeout, check=False, proxies=True)
+        done = run([*APT, *arguments], env=environment, timeout=timeout, check=False, proxies=True)
         if "Could not get lock" not in done.err or clock.now() >= end:
             break
         clock.sleep(2)
@@ -236,12 +241,14 @@ def install(names: list[str], *, check: bool) -> list[str]:
         renew()
     with services_stay_down():
         # No simulation first: it costs twice as much CPU as apt's share of the installation.
-        attempts = [apt(*wish, timeout=1800, check=False)]
+        attempts = [apt(*wish, timeout=1800, check=False, offline=True)]
         if attempts[0].status:
             configure()
             # The lists may lack a name, or name files that the archive has replaced since.
             renew()
-            attempts.append(apt(*wish, timeout=1800, check=False))
+            attempts.append(apt(*wish, timeout=1800, check=False, offline=True))
+    if Path("/run/systemd/system").is_dir():
+        run(["systemctl", "daemon-reload"])
     if attempts[-1].status:
         raise Failed(f"apt can't install {', '.join(names)}: {attempts[-1].err.strip()[-2000:]}")
     return configured("".join(attempt.out for attempt in attempts))
