@@ -101,6 +101,16 @@ def test_a_bad_request_fails_alone(gate: Gate) -> None:
         assert gate.office(host, "/", key).status == 200
 
 
+def test_a_trusted_proxy_names_the_client_and_the_admin_api_can_be_remote(gate: Gate) -> None:
+    host = gate.hosts[0]
+    headers = {"apikey": gate.key(), "X-Real-IP": "192.0.2.7"}
+    assert gate.get(host, "office", "/", headers).asked["x-real-ip"] != "192.0.2.7"
+    variables = {"kong_trusted_ips": "10.0.0.0/8", "kong_admin_remote": True}
+    good(gate.play("site", "--limit", host, "-e", json.dumps(variables)))
+    eventually(lambda: gate.get(host, "office", "/", headers).asked["x-real-ip"] == "192.0.2.7", 20, "it is trusted")
+    assert f"{gate.lab.address(host)}:8444" in gate.lab.run(host, "ss -Hltn")
+
+
 def test_a_deck_file_is_served(gate: Gate, tmp_path: Path) -> None:
     deck_file_is_served(gate, tmp_path)
 
