@@ -94,9 +94,9 @@ def test_a_backup_is_late_by_the_calendar_of_its_timer(
     monkeypatch.setattr(restic, "TIMERS", tmp_path)
     (tmp_path / "holdfast-backup-demo.timer").write_text(f"[Timer]\nOnCalendar={calendar}\n", encoding="utf-8")
     friday = restic.when("2026-11-20T02:00:00Z")
-    given, copies = settings(tmp_path), {name: [Copy(name, "1", friday)] for name in "ab"}
-    assert restic.judge(given, copies, since=0, now=friday + hours * 3600 + 1700) == []
-    assert len(restic.judge(given, copies, since=0, now=friday + hours * 3600 + 1900)) == 2
+    given, backups = settings(tmp_path), {name: [Copy(name, "1", friday)] for name in "ab"}
+    assert restic.judge(given, backups, since=0, now=friday + hours * 3600 + 1700) == []
+    assert len(restic.judge(given, backups, since=0, now=friday + hours * 3600 + 1900)) == 2
     text = restic.metrics(given, {"a": {"error": "", "time": friday, "seconds": 1}}, 1)
     assert f'holdfast_backup_interval_seconds{{service="demo",repository="a"}} {hours * 3600}\n' in text
 
