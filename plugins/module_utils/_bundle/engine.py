@@ -226,6 +226,8 @@ class _Transaction:
             validators = [argv for argv in validators if sandbox.find_program(argv[0])]
         candidate = sandbox.Candidate(steps, paths, validators, self._need, self.interrupted)
         failures = sandbox.validate(candidate) if validators else []
+        if self.check:  # the status of a shell, or of env, that cannot find the program
+            failures = [one for one in failures if one["why"] != "exited with 127"]
         if not failures:
             return
         secrets_ = [
