@@ -3,11 +3,12 @@
 # mirror:  artifacts that are built first, if this machine's mirror lacks them.
 # vendor:  a package that only its vendor publishes. Without it in the mirror the scenario is skipped.
 scenarios:
-  ca_rotation: {mirror: &full [consul, collector]}
-  consul: {mirror: [consul]}
-  elasticsearch: {minutes: 9, mirror: &logs [collector, jaeger]}
+  alerts: {minutes: 15}
+  ca_rotation: {minutes: 31, mirror: &full [consul, collector]}
+  consul: {minutes: 14, mirror: [consul]}
+  elasticsearch: {minutes: 10, mirror: &logs [collector, jaeger]}
   full: {minutes: 16, mirror: *full}
-  kong: {vendor: kong}
+  kong: {minutes: 14, vendor: kong}
   kong_database: {vendor: kong}
   kubernetes:
     minutes: 23
@@ -15,6 +16,8 @@ scenarios:
   logs: {minutes: 15, mirror: *logs}
   loki: {mirror: [collector], vendor: loki}
   nginx: {minutes: 7}
+  prometheus: {minutes: 18}
+  rabbitmq: {minutes: 15}
   rotation: {minutes: 19}
   shared_hosts: {mirror: *kubernetes}
   site: {mirror: *full}

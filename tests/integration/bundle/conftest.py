@@ -157,6 +157,7 @@ class Bundle:
         directories: Mapping[str, dict[str, Any]] | None = None,
         validate: list[list[str]] | None = None,
         check_first: bool = True,
+        check_only: bool = False,
         diff: bool = False,
         keep: int = 5,
         **request: Any,
@@ -175,7 +176,8 @@ class Bundle:
             "validate": validate or [],
             "keep": keep,
         }
-        return self.ask({"op": "apply", "manifest": manifest, **request}, contents, check_first=check_first, diff=diff)
+        request = {"op": "apply", "manifest": manifest, **request}
+        return self.ask(request, contents, check_first=check_first, check_only=check_only, diff=diff)
 
     def ask(
         self,
@@ -183,11 +185,12 @@ class Bundle:
         contents: Mapping[str, str] | None = None,
         *,
         check_first: bool = True,
+        check_only: bool = False,
         diff: bool = False,
     ) -> dict[str, Any]:
         question = {"request": {"name": self.name, **request}, "contents": contents or {}, "diff": diff}
-        if not check_first:
-            return dict(self.host.driver("call", question))
+        if check_only or not check_first:
+            return dict(self.host.driver("call", {**question, "check": check_only}))
         answer = self.host.driver("ask", {**question, "tree": TREE})
         predicted, real = answer["predicted"], answer["real"]
         assert not answer["check_touched"], "check mode has touched the host"
