@@ -19,6 +19,7 @@ bugfixes:
   - kong - it listens on a virtual IP. Members on hosts with keepalived restart once for this, one at a time.
   - kong - a removed consumer, service, route or upstream stays while entities that others made depend on it.
   - kong - check mode works on hosts where Kong is not installed yet.
+  - kong - a host that leaves hybrid mode no longer fails the run while its Admin API is starting.
   - kong - booleans and lists in ``kong_settings`` are written in Kong's syntax, and consumers and routes may have numbers as names.
   - certificate - a certificate whose names change is installed only after the service's configuration has passed validation.
   - certificate - an IP address among ``names`` no longer gets the site's domain appended.

@@ -91,3 +91,10 @@ def test_members_get_time_to_load_a_plugin_before_its_route() -> None:
     steps, seconds = bring(Kong(), json.dumps({"services": [service]}).encode())
     assert steps[1:] == ["write plugin key-auth of service shop", "write route shop of service shop"]
     assert seconds == 2 * api.HEARD
+
+
+def test_only_a_deletion_may_find_nothing() -> None:
+    gone = FailedError("HTTP 404: Not found", 404)
+    api.take(Kong(gone), [stored.Step("DELETE", "services", "1", "service shop", "/services/1")])
+    with pytest.raises(FailedError, match="service shop: HTTP 404"):
+        api.take(Kong(gone), [stored.Step("PUT", "services", "1", "service shop", "/services/1", {})])
