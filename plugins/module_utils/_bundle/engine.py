@@ -222,12 +222,12 @@ class _Transaction:
         self, steps: list[bundle_plan.Step], paths: Sequence[str], validators: Sequence[Sequence[str]]
     ) -> None:
         """Check mode lets a validator pass that is not installed yet: the real run installs it before."""
-        if self.check:
+        if self.check:  # without any validator, no private view is needed
             validators = [argv for argv in validators if sandbox.find_program(argv[0])]
         candidate = sandbox.Candidate(steps, paths, validators, self._need, self.interrupted)
         failures = sandbox.validate(candidate) if validators else []
-        if self.check:  # the status of a shell, or of env, that cannot find the program
-            failures = [one for one in failures if one["why"] != "exited with 127"]
+        if self.check:
+            failures = [one for one in failures if one["why"] != sandbox.NOT_INSTALLED]
         if not failures:
             return
         secrets_ = [

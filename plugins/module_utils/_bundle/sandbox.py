@@ -34,6 +34,9 @@ PR_SET_PDEATHSIG = 1
 
 PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"
 TIMEOUT = 120
+NOT_INSTALLED = "is not installed"
+#: The exit status of a shell, or of env, that cannot find the program.
+NOT_FOUND = 127
 COPY_LIMIT = 256 * 1024 * 1024
 
 
@@ -135,13 +138,14 @@ def _run(argv: Sequence[str]) -> list[dict[str, Any]]:
             check=False,
         )
     except FileNotFoundError:
-        return [{"argv": list(argv), "why": "is not installed", "output": ""}]
+        return [{"argv": list(argv), "why": NOT_INSTALLED, "output": ""}]
     except subprocess.TimeoutExpired as late:
         output = (late.output or b"").decode(errors="replace")
         return [{"argv": list(argv), "why": f"did not end within {TIMEOUT} s", "output": output}]
     if done.returncode:
         output = done.stdout.decode(errors="replace")[-4000:]
-        return [{"argv": list(argv), "why": f"exited with {done.returncode}", "output": output}]
+        why = NOT_INSTALLED if done.returncode == NOT_FOUND else f"exited with {done.returncode}"
+        return [{"argv": list(argv), "why": why, "output": output}]
     return []
 
 

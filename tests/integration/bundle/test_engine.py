@@ -90,7 +90,7 @@ def test_a_missing_validator_passes_in_check_mode_only(bundle: Bundle) -> None:
 def test_a_missing_validator_behind_a_shell_passes_in_check_mode_only(bundle: Bundle) -> None:
     validate = [["sh", "-c", "no-such-program"]]
     assert bundle.apply({A: "a"}, validate=validate, check_only=True)["changed"]
-    assert "exited with 127" in bundle.apply({A: "a"}, validate=validate, check_first=False)["refused"]
+    assert "is not installed" in bundle.apply({A: "a"}, validate=validate, check_first=False)["refused"]
 
 
 def test_a_validator_can_look_at_mounts_inside(bundle: Bundle, host: Host) -> None:
