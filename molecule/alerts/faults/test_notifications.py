@@ -38,16 +38,16 @@ def test_a_member_that_is_down_is_reported_unless_it_is_silenced(watch: Watch) -
     assert watch.heard("MemberDown", host=SILENCED) == []
 
 
-def test_a_lost_zone_is_told_once(watch: Watch) -> None:
+def test_a_lost_zone_is_reported_once(watch: Watch) -> None:
     """One of two Prometheus and two of three Alertmanagers are left; then all have to agree again."""
     lost = [host for host in watch.lab.containers if host.endswith("-b1")]
     for host in lost:
         watch.lab.stop(host)
     try:
-        eventually(lambda: watch.heard("ZoneDown", zone="b"), DUE, "the pager is told")
+        eventually(lambda: watch.heard("ZoneDown", zone="b"), DUE, "the pager is notified")
     finally:
         for host in lost:
             watch.lab.start(host)
-    eventually(lambda: watch.heard("ZoneDown", zone="b")[-1]["status"] == "resolved", 120, "the all-clear")
+    eventually(lambda: watch.heard("ZoneDown", zone="b")[-1]["status"] == "resolved", 120, "the alert is resolved")
     assert [one["status"] for one in watch.heard("ZoneDown", zone="b")] == ["firing", "resolved"]
     good(watch.lab.play(ROOT / "playbooks/verify.yml", "--tags", "prometheus,alertmanager"))
