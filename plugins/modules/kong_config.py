@@ -113,7 +113,6 @@ kept:
 """
 
 import json
-from contextlib import suppress
 from pathlib import Path
 from typing import Any
 
@@ -161,25 +160,14 @@ def judge(client: Client, text: bytes, role: str, *, database: bool) -> list[str
         return [str(error)]
 
 
-def absent(client: Client) -> str:
-    """Say why the Admin API accepts no connection; empty when it does."""
-    try:
-        with suppress(FailedError):
-            loaded.read(client)
-    except AbsentError as error:
-        return str(error)
-    return ""
-
-
 def present(client: Client, given: dict[str, Any], *, check: bool) -> bool:
     """Let Kong have the file; whether it had another one. Raises Failed."""
     if check and given["changes"]:
         return True
     text = Path(given["path"]).read_bytes()
-    if not check:  # a reload returns before new listeners are open, and a former data plane had none
-        until(lambda: absent(client), given["timeout"], 1)
     try:
-        if loaded.read(client) == loaded.sum_of(text):
+        # A reload returns before new listeners are open, and a former data plane had none.
+        if loaded.read(client, 0 if check else given["timeout"]) == loaded.sum_of(text):
             return False
     except AbsentError as error:
         if check:  # it is down, and reads the file when it starts

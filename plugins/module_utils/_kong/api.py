@@ -113,7 +113,7 @@ def take(client: Client, steps: Iterable[Step], clock: Clock = REAL) -> None:
             client.request(client.urls[0], step.path, method=step.method, body=step.body)
         except FailedError as error:
             if step.method == "DELETE" and error.status == http.HTTPStatus.NOT_FOUND:
-                continue  # it went with its parent, or with an attempt whose response was lost
+                continue  # an earlier attempt deleted it, and its response was lost
             raise FailedError(f"{step.name}: {error}", error.status) from error
 
 

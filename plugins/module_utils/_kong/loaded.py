@@ -38,9 +38,19 @@ def sum_of(text: bytes) -> str:
     return hashlib.md5(text, usedforsecurity=False).hexdigest()
 
 
-def read(client: Client) -> str:
-    """Return the sum of what is loaded; all zeros when nothing is. Raises AbsentError or FailedError."""
-    return str(client.request(client.urls[0], "/status").get("configuration_hash"))
+def read(client: Client, seconds: float = 0, clock: Clock = REAL) -> str:
+    """Return the sum of what is loaded; all zeros when nothing is.
+
+    seconds: how long to wait for the Admin API to accept connections. Raises AbsentError or FailedError.
+    """
+    end = clock.now() + seconds
+    while True:
+        try:
+            return str(client.request(client.urls[0], "/status").get("configuration_hash"))
+        except AbsentError:
+            if clock.now() >= end:
+                raise
+            clock.sleep(1)
 
 
 def load(client: Client, text: bytes, seconds: float, clock: Clock = REAL) -> None:

@@ -22,8 +22,8 @@ from typing import Any
 #: What the tag begins with, and what it is until the sum is known.
 MARK = "holdfast-"
 UNFINISHED = f"{MARK}unfinished"
-#: The upstream whose target is written after all else.
-LAST = f" of upstream {MARK}declared"
+#: The upstream whose target is written or deleted after all else.
+LAST = f"upstream {MARK}declared"
 #: What Kong changes by itself.
 _VOLATILE = ("created_at", "updated_at", "tags")
 
@@ -173,7 +173,8 @@ def _ordered(writes: Sequence[Step], new: Sequence[Step], old: Sequence[Step], g
     if any(step.kind in ("plugins", "routes") for step in deletions):
         deletions[0] = replace(deletions[0], wait=True)
     # Stable: all else keeps its order.
-    last = [step for step in (*first, *deletions) if step.name.endswith(LAST)]
+    last = [step for step in first if step.name.endswith(f" of {LAST}")]
+    last += [step for step in deletions if step.name.endswith(LAST)]
     return [step for step in (*first, *routes, *deletions) if step not in last] + last
 
 

@@ -9,7 +9,7 @@ from typing import Any
 
 import pytest
 
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster.rest import FailedError, LostError
+from ansible_collections.holdfast.platform.plugins.module_utils._cluster.rest import AbsentError, FailedError, LostError
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
 from ansible_collections.holdfast.platform.plugins.module_utils._host.wait import Clock
 from ansible_collections.holdfast.platform.plugins.module_utils._kong import loaded
@@ -36,10 +36,27 @@ class Kong:
         return answer
 
 
-def load(kong: Kong) -> None:
+def fake_clock() -> Clock:
     now = [0.0]
-    clock = Clock(lambda: now[0], lambda seconds: now.__setitem__(0, now[0] + seconds))
-    loaded.load(kong, TEXT, 30, clock)
+    return Clock(lambda: now[0], lambda seconds: now.__setitem__(0, now[0] + seconds))
+
+
+def load(kong: Kong) -> None:
+    loaded.load(kong, TEXT, 30, fake_clock())
+
+
+def test_read_waits_until_the_admin_api_listens() -> None:
+    clock = fake_clock()
+
+    class Starting(Kong):
+        def request(self, *arguments: Any, **options: Any) -> Any:
+            if clock.now() < 5:
+                raise AbsentError("connection refused")
+            return super().request(*arguments, **options)
+
+    with pytest.raises(AbsentError):
+        loaded.read(Starting(), 2, clock)
+    assert loaded.read(Starting(), 30, clock) == "0" * 32
 
 
 @pytest.mark.parametrize(

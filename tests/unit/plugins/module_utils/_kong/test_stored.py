@@ -6,11 +6,12 @@
 from __future__ import annotations
 
 import copy
+import json
 from typing import Any
 
 import pytest
 
-from ansible_collections.holdfast.platform.plugins.module_utils._kong import stored
+from ansible_collections.holdfast.platform.plugins.module_utils._kong import led, stored
 from ansible_collections.holdfast.platform.plugins.module_utils._kong.stored import KINDS, Plan, Step
 
 AUTHORITY = "11111111-1111-4111-8111-111111111111"
@@ -173,6 +174,15 @@ def test_tags_of_the_site_stay_beside_the_mark() -> None:
     kong.bring(declared)
     assert kong.held["services"][0]["tags"][0] == "team-a"
     assert kong.bring(declared).steps == []
+
+
+def test_leaving_hybrid_mode_deletes_the_marker_last_and_its_target_first() -> None:
+    kong = Kong()
+    assert kong.bring(json.loads(led.marked(json.dumps(DECLARED).encode()))).steps[-1].kind == "targets"
+    assert [step.name for step in kong.bring({}).steps[-2:]] == [
+        "target 127.0.0.1:1 of upstream holdfast-declared",
+        "upstream holdfast-declared",
+    ]
 
 
 def protected(where: str, route: str = "orders") -> dict[str, Any]:
