@@ -10,6 +10,7 @@ scenarios:
   full: {minutes: 16, mirror: *full}
   kong: {minutes: 14, vendor: kong}
   kong_database: {minutes: 29, vendor: kong}
+  kong_hybrid: {vendor: kong}
   kubernetes:
     minutes: 23
     mirror: &kubernetes [kubernetes, etcd, containerd, cni-plugins, coredns, flannel, kube-network-policies, metrics-server, pause]
@@ -26,5 +27,5 @@ scenarios:
 
 # Further names for SCENARIO=.
 aliases:
-  edge: [nginx, kong, kong_database]
+  edge: [nginx, kong, kong_database, kong_hybrid]
   monitoring: [prometheus, alerts]

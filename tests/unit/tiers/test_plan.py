@@ -39,7 +39,8 @@ def test_the_list_of_scenarios_names_what_exists():
     declared = yaml.safe_load((scenarios.MOLECULE / "scenarios.yml").read_text())
     assert set(declared["scenarios"]) <= set(scenarios.load())
     assert {name for one in scenarios.load().values() for name in one.mirror} <= set(lock.load().artifacts)
-    assert [one.name for one in scenarios.select(["edge", "nginx"])] == ["nginx", "kong", "kong_database"]
+    selected = [one.name for one in scenarios.select(["edge", "nginx"])]
+    assert selected == ["nginx", "kong", "kong_database", "kong_hybrid"]
 
 
 @pytest.mark.parametrize(

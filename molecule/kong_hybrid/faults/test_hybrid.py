@@ -80,3 +80,11 @@ def answers(front: Gate, host: str, key: str) -> bool:
 
 def test_a_key_is_replaced_and_no_request_fails(front: Gate) -> None:
     rotated(front, "ARGS=-e kong_hybrid=true")
+
+
+def test_hybrid_mode_is_left_and_entered_again(gate: Gate, front: Gate) -> None:
+    key = front.key()
+    good(run(gate, "site"))
+    assert all(gate.office(host, "/", key).status == 200 for host in [*gate.hosts, *front.hosts])
+    good(site(gate))
+    assert front.office(front.hosts[0], "/", key).status == 200

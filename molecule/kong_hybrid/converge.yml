@@ -1,0 +1,3 @@
+---
+- name: The site
+  ansible.builtin.import_playbook: ../../playbooks/site.yml

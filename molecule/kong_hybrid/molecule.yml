@@ -1,0 +1,12 @@
+---
+# Kong's hybrid mode, and the life cycle of each entity type. The scenario `kong_database` covers the rest of this site.
+scenario:
+  name: kong_hybrid
+  test_sequence: [create, prepare, converge, side_effect, destroy]
+ansible:
+  executor:
+    args:
+      ansible_playbook:
+        - --inventory=${MOLECULE_PROJECT_DIRECTORY}/inventories/kong_database
+  env:
+    HOLDFAST_SITE: kong_database
