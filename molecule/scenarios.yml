@@ -15,7 +15,7 @@ scenarios:
     minutes: 23
     mirror: &kubernetes [kubernetes, etcd, containerd, cni-plugins, coredns, flannel, kube-network-policies, metrics-server, pause]
   logs: {minutes: 15, mirror: *logs}
-  loki: {mirror: [collector], vendor: loki}
+  loki: {minutes: 13, mirror: [collector], vendor: loki}
   nginx: {minutes: 7}
   prometheus: {minutes: 18}
   rabbitmq: {minutes: 15}
