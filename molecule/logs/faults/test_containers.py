@@ -45,8 +45,8 @@ def test_what_containers_print_goes_by_their_names(logs: Logs) -> None:
         assert wanted.items() <= text.items()
         assert {**wanted, "level": "error", "token": "***"}.items() <= written.items()
         assert text["@timestamp"] == now
-        eventually(lambda: logs.audited(mark), 20, "the audit says who did it")
-        assert logs.audited(mark) == [{"host": host, "service": "kubernetes", "verb": "delete", "tier": "audit"}]
+        audited = eventually(lambda: logs.audited(mark), 20, "the audit says who did it")
+        assert audited == [{"host": host, "service": "kubernetes", "verb": "delete", "tier": "audit"}]
     finally:
         logs.lab.run(host, f"rm -rf {AUDIT} {PODS}/office_web-7d9f_{mark}")
         good(logs.lab.play(*site))

@@ -67,12 +67,10 @@ def test_a_request_is_followed_from_the_proxy_to_its_trace(
     assert len(request) == 32
 
     def seen() -> list[str]:
-        return good(logs.lab.make("logs", f"REQUEST={request}")).splitlines()
+        lines = good(logs.lab.make("logs", f"REQUEST={request}")).splitlines()
+        return lines if sum(request in line or "GET /" in line for line in lines) >= 3 else []
 
-    eventually(
-        lambda: sum(request in line or "GET /" in line for line in seen()) >= 3, 40, "all three are there", pause=2
-    )
-    lines = [line for line in seen() if f"{shop} " in line]
+    lines = [line for line in eventually(seen, 40, "all three are there", pause=2) if f"{shop} " in line]
     assert any(f"{shop} nginx" in line and f"path={path}" in line for line in lines)
     assert any(f"{shop} shop {level}" in line and f"served {path}" in line for line in lines)
     assert any(f"{shop} shop {level}" in line and f"GET {path} took" in line for line in lines)
@@ -84,12 +82,15 @@ def test_jaeger_shows_the_trace_to_the_proxy_alone(logs: Logs, edge: Edge, shop:
     def jaeger(path: str) -> Any:
         return json.loads(edge.get(shop, "traces", f"/api/{path}").body).get("data")
 
-    eventually(lambda: bool(jaeger(f"traces/{request}")), 40, "Jaeger has the trace", pause=1)
-    [found] = jaeger(f"traces/{request}")
+    def searched() -> set[str]:
+        return {one["traceID"] for one in jaeger("traces?service=shop&limit=5&lookback=1h") or ()}
+
+    # A primary and its replica refresh independently, so one answer says nothing about the next.
+    [found] = eventually(lambda: jaeger(f"traces/{request}"), 40, "Jaeger has the trace")
     [span] = found["spans"]
     assert (span["operationName"], span["traceID"]) == ("GET /orders", request)
-    assert "shop" in jaeger("services")
-    assert request in {one["traceID"] for one in jaeger("traces?service=shop&limit=5&lookback=1h")}
+    eventually(lambda: "shop" in (jaeger("services") or ()), 10, "Jaeger lists the service")
+    eventually(lambda: request in searched(), 10, "a search finds the trace")
     address = logs.lab.run(shop, "ss -Hltn sport = :16686").split()[3]
     ask = f"(echo 'GET / HTTP/1.0'; echo; sleep 1) | openssl s_client -quiet -connect {address} 2>&1"
     assert "certificate required" in logs.lab.run(shop, ask, check=False)
