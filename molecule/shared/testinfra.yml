@@ -30,8 +30,10 @@
       environment:
         ANSIBLE_CALLBACKS_ENABLED: ""     # a run that fails inside a test is for the test to judge
       changed_when: false
-      failed_when: testinfra_run.rc != 0 and not (testinfra_run.rc == 1 and 'generated xml file' in testinfra_run.stdout)
+      failed_when: testinfra_run.rc != 0 and not (testinfra_run.rc == 1 and testinfra_written | length > 0)
       register: testinfra_run
+      vars:
+        testinfra_written: "{{ testinfra_run.cmd | select('match', '--junitxml=') | map('replace', '--junitxml=', '') | select('file') }}"
 
     - name: Show the output of pytest
       ansible.builtin.debug:
