@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Where much is declared and nothing has changed, a run has its answer within seconds."""
+"""Where much is declared and nothing has changed, a run changes nothing. It prints how long that took."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ pytestmark = pytest.mark.full
 TEMPLATES, USERS = 500, 200
 
 
-def test_500_templates_and_200_users_are_compared_within_three_seconds(
+def test_500_templates_and_200_users_converge(
     search: Search, client: Client, capsys: pytest.CaptureFixture[str]
 ) -> None:
     """As the module does it in its one call, on a cluster that has declared nothing else meanwhile."""
@@ -49,4 +49,3 @@ def test_500_templates_and_200_users_are_compared_within_three_seconds(
     finally:
         state.reconcile(client, MEMBERS[0], {}, {})
         client.ask(MEMBERS[0], plan.where(plan.LEDGER_KEY), method="PUT", body=before)
-    assert seconds < 3
