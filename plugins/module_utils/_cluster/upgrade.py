@@ -13,6 +13,7 @@ import os
 import tempfile
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
+from datetime import datetime, timezone
 from pathlib import Path
 
 from ansible_collections.holdfast.platform.plugins.module_utils._cluster import versions
@@ -82,13 +83,15 @@ def decide(packages: Sequence[Package], owners: Mapping[str, str], started: Mapp
 def started(shown: str, unit: str) -> float:
     """Seconds since the epoch at which a unit's program began; 0 when it does not run, or has none (a timer, say).
 
-    shown: what `systemctl show -p Id,ExecMainStartTimestamp --timestamp=unix` printed.
+    shown: what `systemctl show -p Id,ExecMainStartTimestamp --timestamp=us+utc` printed. Whole seconds would not do:
+    a unit often starts within the second in which its package was unpacked.
     """
     for block in shown.split("\n\n"):
         values = dict(line.partition("=")[::2] for line in block.splitlines())
         when = values.get("ExecMainStartTimestamp", "")
-        if values.get("Id") == unit and when.startswith("@"):
-            return float(when[1:])
+        if values.get("Id") == unit and when.endswith(" UTC"):
+            moment = datetime.strptime(when.partition(" ")[2], "%Y-%m-%d %H:%M:%S.%f UTC").replace(tzinfo=timezone.utc)
+            return moment.timestamp()
     return 0.0
 
 
@@ -96,7 +99,7 @@ def read(owners: Mapping[str, str], units: Sequence[str], options: Sequence[str]
     """Ask apt, dpkg and systemd. options: of apt. Raises Failed."""
     policy = parse_policy(run(["apt-cache", *options, "policy", *owners]).out)
     packages = [Package(name, *policy.get(name, ("", "")), unpacked=_unpacked(name)) for name in owners]
-    shown = run(["systemctl", "show", "--timestamp=unix", "-p", "Id,ExecMainStartTimestamp", "--", *units]).out
+    shown = run(["systemctl", "show", "--timestamp=us+utc", "-p", "Id,ExecMainStartTimestamp", "--", *units]).out
     return decide(packages, owners, {unit: started(shown, unit) for unit in units})
 
 

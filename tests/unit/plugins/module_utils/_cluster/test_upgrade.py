@@ -88,7 +88,7 @@ def test_etcd_goes_the_way_that_is_safe(installed: str, candidate: str, refusal:
         upgrade.decide(packages, {"etcd-server": "etcd.service"}, {"etcd.service": 100.0})
 
 
-SHOWN = """ExecMainStartTimestamp=@1795264012
+SHOWN = """ExecMainStartTimestamp=Sat 2026-11-21 12:26:52.500000 UTC
 Id=patroni.service
 
 ExecMainStartTimestamp=
@@ -96,7 +96,7 @@ Id=pgbouncer.service
 
 Id=backup.timer
 
-ExecMainStartTimestamp=@1795264013
+ExecMainStartTimestamp=Sat 2026-11-21 12:26:53.000000 UTC
 Id=haproxy.service
 """
 
@@ -104,7 +104,7 @@ Id=haproxy.service
 @pytest.mark.parametrize(
     ("unit", "seconds"),
     [
-        ("patroni.service", 1795264012.0),
+        ("patroni.service", 1795264012.5),
         ("haproxy.service", 1795264013.0),
         ("pgbouncer.service", 0.0),
         ("backup.timer", 0.0),
@@ -113,3 +113,10 @@ Id=haproxy.service
 )
 def test_since_when_a_unit_runs(unit: str, seconds: float) -> None:
     assert upgrade.started(SHOWN, unit) == seconds
+
+
+@pytest.mark.parametrize(("unpacked", "units"), [(1795264012.1, []), (1795264012.9, ["patroni.service"])])
+def test_start_and_unpacking_are_compared_within_one_second(unpacked: float, units: list[str]) -> None:
+    started = {"patroni.service": upgrade.started(SHOWN, "patroni.service")}
+    due = upgrade.decide([upgrade.Package("patroni", "4", "4", unpacked)], {"patroni": "patroni.service"}, started)
+    assert due.units == units
