@@ -9,8 +9,8 @@ scenarios:
   elasticsearch: {minutes: 10, mirror: &logs [collector, jaeger]}
   full: {minutes: 16, mirror: *full}
   kong: {minutes: 14, vendor: kong}
-  kong_database: {minutes: 29, vendor: kong}
-  kong_hybrid: {vendor: kong}
+  kong_database: {minutes: 22, vendor: kong}
+  kong_hybrid: {minutes: 13, vendor: kong}
   kubernetes:
     minutes: 23
     mirror: &kubernetes [kubernetes, etcd, containerd, cni-plugins, coredns, flannel, kube-network-policies, metrics-server, pause]
