@@ -21,21 +21,20 @@ export HOLDFAST_LAB := $(LAB)
 export PATH := $(CURDIR)/.venv/bin:$(PATH)
 export ANSIBLE_CONFIG := $(CURDIR)/ansible.cfg
 
-define newline
-
-
-endef
-tab := $(shell printf '\t')
-# $(call quoted,TEXT) is one word of the shell. $(call set,NAME,TEXT) sets a variable of the playbook to a string that is no template.
+# $(call quoted,TEXT) is one word of the shell. $(call option,NAME,TEXT) is --NAME=TEXT, and $(call word_of,TEXT) an argument, unless TEXT is empty.
 quoted = '$(subst ','\'',$(1))'
-json = "$(subst $(tab),\t,$(subst $(newline),\n,$(subst ",\",$(subst \,\\,$(1)))))"
-set = --extra-vars $(call quoted,{$(call json,$(1)): {"__ansible_unsafe": $(call json,$(2))}})
+option = $(if $(2),--$(1)=$(call quoted,$(2)))
+word_of = $(if $(1),$(call quoted,$(1)))
 
 lab := .venv/bin/python -m tests.lab
 home := $(or $(HOLDFAST_LAB_HOME),.lab)/$(LAB)
-mirror = ANSIBLE_LOCALHOST_WARNING=false .venv/bin/ansible-playbook -i /dev/null playbooks/mirror.yml -e '{"mirror_source": "$(FROM)", "mirror_names": "$(NAMES)"}'
+# With --raw the output and the exit code are Ansible's own: docs/cli.md
+raw := .venv/bin/holdfast --raw --yes
+mirror = ANSIBLE_LOCALHOST_WARNING=false $(raw) -i /dev/null mirror $(call word_of,$(NAMES)) $(call option,from,$(FROM))
 # What may be lost for good, by name: docs/operations/give-up.md; and whose data a site takes over: docs/operations/adopt.md
-play = .venv/bin/ansible-playbook -i $(if $(filter /%,$(SITE)),,inventories/)$(SITE) $(if $(GIVE_UP),$(call set,site_give_up,$(GIVE_UP))) $(if $(ADOPT),$(call set,site_adopt,$(ADOPT)))
+holdfast = $(raw) -i $(if $(filter /%,$(SITE)),,inventories/)$(SITE) $(call option,confirm-data-loss,$(GIVE_UP)) $(call option,adopt,$(ADOPT))
+service = $(call word_of,$(SERVICE))
+where = $(call option,zone,$(ZONE)) $(call option,host,$(HOST))
 
 .PHONY: help
 help: ## list what can be made
@@ -45,7 +44,7 @@ help: ## list what can be made
 
 .PHONY: site lab lab-status ssh lab-down
 site: lab ## the lab, and its whole site on it
-	@$(play) playbooks/site.yml $(ARGS)
+	@$(holdfast) deploy -- $(ARGS)
 	@$(lab) tour
 
 lab: venv ## only the lab: hosts that one can log in to; LIVED=1 gives them a past, such as other people's servers
@@ -62,58 +61,74 @@ lab-down: venv ## remove the lab
 
 ## What it does
 
-.PHONY: assess run check verify evidence
+.PHONY: status assess run check verify evidence
+status: venv ## health of every service, or of SERVICE=redis, on one screen; read-only
+	@$(holdfast) status $(service) -- $(ARGS)
+
 assess: venv ## what would a first run replace, close or found on these hosts, and what is in its way? read-only
-	@$(play) playbooks/assess.yml $(ARGS)
+	@$(holdfast) assess -- $(ARGS)
 
 run: venv ## bring SERVICE=redis of HOST=data-a1 up to date, and nothing else
-	@$(play) playbooks/site.yml --tags $(call quoted,$(SERVICE)) --limit $(call quoted,$(HOST)) $(ARGS)
+	@$(holdfast) deploy -- --tags $(call quoted,$(SERVICE)) --limit $(call quoted,$(HOST)) $(ARGS)
 
 check: venv ## check mode of the site with the difference: what a run would change
-	@$(play) playbooks/site.yml --check --diff $(ARGS)
+	@$(holdfast) check -- $(ARGS)
 
 verify: venv ## does every service work? read-only
-	@$(play) playbooks/verify.yml $(ARGS)
+	@$(holdfast) verify -- $(ARGS)
 
-found = $(call set,logs_service,$(SERVICE)) $(call set,logs_host,$(HOST)) $(call set,logs_zone,$(ZONE)) $(call set,logs_level,$(LEVEL)) \
-	$(call set,logs_since,$(SINCE)) $(call set,logs_last,$(LAST)) $(call set,logs_request,$(REQUEST)) $(call set,logs_text,$(TEXT))
 .PHONY: logs
 logs: venv ## lines of all hosts, SINCE=1h, LEVEL=error, SERVICE=postgresql, HOST=data-a1, REQUEST=its id, TEXT='no space'; read-only
-	@$(play) playbooks/logs.yml $(found) $(ARGS)
+	@$(holdfast) logs $(service) $(where) $(call option,level,$(LEVEL)) $(call option,since,$(SINCE)) $(call option,last,$(LAST)) $(call option,request,$(REQUEST)) $(call option,text,$(TEXT)) -- $(ARGS)
 
 .PHONY: dashboards
 dashboards: venv ## the figures of the last hours, HOURS=24, as charts on one page, dashboards.html; read-only
-	@$(play) playbooks/dashboards.yml -e dashboards_hours=$(or $(HOURS),6) $(ARGS)
+	@$(holdfast) dashboards $(call option,hours,$(HOURS)) -- $(ARGS)
 
 .PHONY: backup
 backup: venv ## a copy of SERVICE=postgresql now, in every store; without SERVICE of all
-	@$(play) playbooks/backup.yml $(if $(SERVICE),--tags $(call quoted,$(SERVICE))) $(ARGS)
+	@$(holdfast) backup create $(service) -- $(ARGS)
+
+.PHONY: backup-list connect
+backup-list: venv ## the backups of SERVICE=postgresql, or of all, and the window that can be restored; read-only
+	@$(holdfast) backup list $(service) -- $(ARGS)
+
+connect: venv ## connection settings of SERVICE=postgresql for the user NAME=app_rw; SHOW_PASSWORD=1 adds the password
+	@$(holdfast) connect $(service) $(call option,user,$(NAME)) $(if $(SHOW_PASSWORD),--show-password) -- $(ARGS)
+
+.PHONY: reboot restart switchover
+reboot: venv ## rolling reboot of ZONE=b, HOST=data-a1 or ALL=1; NEEDED=1 for only the hosts that need it
+	@$(holdfast) reboot $(where) $(if $(ALL),--all) $(if $(NEEDED),--needed) -- $(ARGS)
+
+restart: venv ## rolling restart of SERVICE=postgresql; ZONE=b or HOST=data-a1 for some members
+	@$(holdfast) restart $(service) $(where) -- $(ARGS)
+
+switchover: venv ## move the leader of SERVICE=postgresql to a replica, or TO=data-b1
+	@$(holdfast) switchover $(service) $(call option,to,$(TO)) -- $(ARGS)
 
 .PHONY: upgrade remove
 upgrade: venv ## newest packages of SERVICE=postgresql, one member at a time, under guard
 	@test -n $(call quoted,$(SERVICE)) || { echo "error: SERVICE=? name the service, such as postgresql" >&2; exit 1; }
-	@$(play) playbooks/upgrade.yml --tags $(call quoted,$(SERVICE)) $(ARGS)
+	@$(holdfast) upgrade $(service) -- $(ARGS)
 
 remove: venv ## take HOST=data-b1 out of its clusters, dead or alive; its data are kept
 	@test -n $(call quoted,$(HOST)) || { echo "error: HOST=? name the host that leaves" >&2; exit 1; }
-	@$(play) playbooks/remove.yml --tags $(call quoted,$(or $(SERVICE),never)) $(call set,remove_host,$(HOST)) $(ARGS)
+	@$(holdfast) remove $(call quoted,$(HOST)) $(call option,service,$(SERVICE)) -- $(ARGS)
 
 .PHONY: drain undrain
 drain undrain: venv ## empty the nodes of ZONE=b, or HOST=application-b1, before work on them, and silence them FOR=2h; undrain lets them have pods again
-	@$(play) playbooks/drain.yml $(call set,drain_zone,$(ZONE)) $(call set,drain_host,$(HOST)) $(call set,drain_for,$(FOR)) -e drain_state=$(if $(filter undrain,$@),released,drained) $(ARGS)
+	@$(holdfast) $@ $(where) $(if $(filter drain,$@),$(call option,for,$(FOR))) -- $(ARGS)
 
-silence = $(call set,silence_host,$(HOST)) $(call set,silence_zone,$(ZONE)) $(call set,silence_service,$(SERVICE)) \
-	$(call set,silence_for,$(FOR)) $(call set,silence_why,$(WHY)) $(call set,silence_state,$(if $(filter unsilence,$@),absent))
 .PHONY: silence unsilence
 silence unsilence: venv ## tell nobody of HOST=data-a1, ZONE=b or SERVICE=redis, FOR=2h, WHY='new disks'; unsilence ends it
-	@$(play) playbooks/silence.yml $(silence) $(ARGS)
+	@$(holdfast) $@ $(where) $(call option,service,$(SERVICE)) $(if $(filter silence,$@),$(call option,for,$(FOR)) $(call option,why,$(WHY))) -- $(ARGS)
 
 .PHONY: kubeconfig
 kubeconfig: venv ## a way into the cluster for NAME=anna, in GROUP=developers, FOR=12h, as a file of this directory
-	@$(play) playbooks/kubeconfig.yml $(call set,kubeconfig_user,$(NAME)) $(call set,kubeconfig_groups,$(GROUP)) $(call set,kubeconfig_for,$(FOR)) $(ARGS)
+	@$(holdfast) kubeconfig $(call quoted,$(NAME)) $(call option,group,$(GROUP)) $(call option,for,$(FOR)) -- $(ARGS)
 
 evidence: venv ## the last operations, LAST=20, and whether their record can be trusted; read-only
-	@$(play) playbooks/evidence.yml -e evidence_last=$(or $(LAST),20) $(ARGS)
+	@$(holdfast) evidence $(call option,last,$(LAST)) -- $(ARGS)
 
 ## Artifacts: what the distribution does not package
 
@@ -121,41 +136,41 @@ evidence: venv ## the last operations, LAST=20, and whether their record can be 
 .PHONY: mirror mirror-list
 mirror mirror-list: FROM ?= build
 mirror: venv ## build or fetch (FROM=release) what is missing, once per machine; NAMES=etcd,pause for some
-	@$(mirror) $(ARGS)
+	@$(mirror) -- $(ARGS)
 
 mirror-list: venv ## all that a site downloads: where from, version, checksum
-	@$(mirror) -e mirror_state=listed $(ARGS)
+	@$(mirror) --list -- $(ARGS)
 
 ## Secrets
 
 .PHONY: secrets secrets-import secrets-move rotate rotate-status rotate-abort
 secrets rotate-status: venv ## names, age, next rotation, and what is under way; never a value
-	@$(play) playbooks/secrets.yml $(ARGS)
+	@$(holdfast) secrets -- $(ARGS)
 
 secrets-import: venv ## take values that are in use already from FILE=old.yml; what is there is replaced only when told so
-	@$(play) playbooks/secrets_import.yml $(call set,secrets_import_file,$(if $(filter /%,$(FILE)),,$(CURDIR)/)$(FILE)) $(ARGS)
+	@$(holdfast) secrets import $(call quoted,$(FILE)) -- $(ARGS)
 
 secrets-move: venv ## copy all secrets TO=kv or TO=files, and read them back; runs use what secrets_backend says
-	@$(play) playbooks/secrets_move.yml $(call set,secrets_move_to,$(TO)) $(ARGS)
+	@$(holdfast) secrets move $(call quoted,$(TO)) -- $(ARGS)
 
 rotate: venv ## a new value for SECRET=postgresql/app_rw, DUE=1 for all that are due, or all that LOST=data-b1 knows, without an outage; goes on where it stopped
-	@$(play) playbooks/rotate.yml $(call set,rotate_secret,$(SECRET)) $(call set,rotate_lost,$(LOST)) --extra-vars '{"rotate_due": $(if $(DUE),true,false)}' $(ARGS)
+	@$(holdfast) rotate $(call word_of,$(SECRET)) $(call option,lost,$(LOST)) $(if $(DUE),--due) -- $(ARGS)
 
 rotate-abort: venv ## back to the old value of SECRET=postgresql/app_rw
-	@$(play) playbooks/rotate.yml $(call set,rotate_secret,$(SECRET)) --extra-vars '{"rotate_abort": true}' $(ARGS)
+	@$(holdfast) rotate $(call word_of,$(SECRET)) --abort -- $(ARGS)
 
 ## When things went wrong
 
 .PHONY: restore
 restore: venv ## put back the state of a time, SERVICE=postgresql TO='2026-11-21 14:03:00+00:00'; without TO the newest
-	@$(play) playbooks/restore.yml --tags $(call quoted,$(SERVICE)) $(if $(TO),$(call set,$(SERVICE)_restore_time,$(TO))) $(ARGS)
+	@$(holdfast) restore $(service) $(call option,to,$(TO)) -- $(ARGS)
 
 # In a lab the spare is a new machine first; elsewhere the hosts of the pool `spare` are as they are.
 .PHONY: drill
 drill: venv ## restore the newest backup of SERVICE=postgresql (onto the spare) or kubernetes, prove it, and remove it
 	@begin=$$(date +%s); if [ -f '$(home)/lab.json' ] && [ '$(SITE)' = lab ]; then \
-		$(lab) renew '$(SPARE)' && $(play) playbooks/site.yml --tags base --limit '$(SPARE)' || exit 1; fi; \
-	$(play) playbooks/drill.yml --tags $(call quoted,$(SERVICE)) -e $(call quoted,$(SERVICE))_drill_begun=$$begin $(ARGS)
+		$(lab) renew '$(SPARE)' && $(holdfast) deploy -- --tags base --limit '$(SPARE)' || exit 1; fi; \
+	$(holdfast) drill $(service) -- -e $(call quoted,$(SERVICE))_drill_begun=$$begin $(ARGS)
 
 ## Zones that fail (ZONE=b)
 

@@ -29,6 +29,7 @@ build_ignore:
   - Makefile
   - ansible.cfg
   - changelogs/fragments
+  - cli
   - collections
   - dashboards.html
   - inventories/*/evidence.jsonl*

@@ -27,6 +27,7 @@ ROOT = Path(__file__).parents[1]
 SHARED = (
     ".config/molecule",
     "ansible.cfg",
+    "cli",
     "meta/runtime.yml",
     "molecule/conftest.py",
     "molecule/default",
@@ -35,10 +36,10 @@ SHARED = (
     "tests/lab",
 )
 #: What every integration test uses.
-SHARED_BY_INTEGRATION = ("ansible.cfg", "meta/runtime.yml", "pyproject.toml", "tests/integration/conftest.py")
+SHARED_BY_INTEGRATION = ("ansible.cfg", "cli", "meta/runtime.yml", "pyproject.toml", "tests/integration/conftest.py")
 #: Files that belong together: a change of one is a change of all. Descriptors are read where their roles don't run.
 TOGETHER = re.compile(
-    r"(?!.*/meta/service\.yml$)(\.config/molecule|(?:roles|molecule|inventories)/[^/]+|tests/lab)(?:/|$)"
+    r"(?!.*/meta/service\.yml$)(\.config/molecule|cli|(?:roles|molecule|inventories)/[^/]+|tests/lab)(?:/|$)"
 )
 #: Data, and the code that reads them.
 READERS = {

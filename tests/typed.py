@@ -8,7 +8,12 @@ from __future__ import annotations
 import re
 import shlex
 import subprocess
+from contextlib import chdir
 from pathlib import Path
+
+from click.testing import CliRunner
+
+from holdfast_cli.main import holdfast
 
 ROOT = Path(__file__).parents[1]
 DOCS = [ROOT / "README.md", *(ROOT / "docs").rglob("*.md"), *(ROOT / "roles").glob("*/README.md")]
@@ -35,7 +40,17 @@ def made(make: list[str]) -> str:
     return subprocess.run(["make", "--dry-run", *make], cwd=ROOT, capture_output=True, text=True, check=True).stdout
 
 
+def shown(words: list[str]) -> str:
+    """The call of ansible-playbook that `holdfast` would run with these arguments."""
+    with chdir(ROOT):
+        done = CliRunner().invoke(holdfast, ["--show-command", *words], catch_exceptions=False)
+    assert done.exit_code == 0, f"holdfast {shlex.join(words)}: {done.output}"
+    return "".join(done.stdout.partition("ansible-playbook")[1:]).strip()
+
+
 def run_by(make: list[str]) -> str:
-    """The call of ansible-playbook that `make` would run; empty where it runs none."""
-    _, called, rest = made(make).rpartition("ansible-playbook")
-    return f"{called}{rest}".partition("\n")[0] if called else ""
+    """The last call of ansible-playbook that `make` would run; empty where it runs none."""
+    _, called, rest = made(make).rpartition("bin/holdfast --raw ")
+    if not called:
+        return ""
+    return shown(shlex.split(rest.partition("\n.venv/bin/")[0]))

@@ -59,6 +59,21 @@ uv() {
     .cache/uv/bin/uv "$@"
 }
 
+# The command `holdfast` of the checkout that the environment is in. An editable install would record an absolute path,
+# and a copy of the environment in another checkout would run this one's code.
+launcher() {
+    rm -f "$1/bin/holdfast"
+    cat > "$1/bin/holdfast" << 'END'
+#!/bin/sh
+bin=$(dirname -- "$0")
+[ -e "$bin/python" ] && [ -e "$bin/../pyvenv.cfg" ] || bin=$(dirname -- "$(realpath -- "$0")")
+bin=$(CDPATH='' cd -- "$bin" && pwd)
+exec "$bin/python" -P -c 'import sys; sys.path.insert(0, sys.argv.pop(1)); import holdfast_cli.__main__' \
+    "${bin%/*/bin}/cli/src" "$@"
+END
+    chmod +x "$1/bin/holdfast"
+}
+
 make_venv() {
     local directory=$1 group=$2 version=${3:-} stamp python
     if [ -z "$(newest)" ]; then
@@ -84,6 +99,7 @@ make_venv() {
     fi
     rm -f "$directory/.stamp"  # its copies by hard links keep theirs
     VIRTUAL_ENV=$directory uv pip install --quiet --exact --group "$group"
+    if [ "$group" = dev ]; then launcher "$directory"; fi
     # Where PYTHONDONTWRITEBYTECODE is set, every start of Ansible would compile itself anew. The collections that come
     # with it are four fifths of the files, and hardly any is loaded. A file that doesn't compile fails where it is used.
     "$directory/bin/python" -m compileall -q -j 0 -x '/ansible_collections/' "$directory/lib" > /dev/null || true

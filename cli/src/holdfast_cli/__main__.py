@@ -1,0 +1,10 @@
+# Copyright: (c) 2026, Holdfast contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Run the command as ``python -m holdfast_cli``."""
+
+from __future__ import annotations
+
+from holdfast_cli.main import main
+
+main()

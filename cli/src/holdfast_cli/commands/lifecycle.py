@@ -1,0 +1,73 @@
+# Copyright: (c) 2026, Holdfast contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Commands that deploy, upgrade and remove services."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+
+import click
+
+from holdfast_cli import parsing
+from holdfast_cli.operation import Operation, perform
+from holdfast_cli.options import Options
+from holdfast_cli.parsing import SiteCommand
+from holdfast_cli.playbook import Value
+
+
+@click.command(
+    cls=SiteCommand,
+    epilog="""holdfast deploy -K
+    holdfast deploy redis --limit db1
+    holdfast deploy --check --diff""",
+)
+@parsing.optional_service
+def deploy(options: Options, service: str | None) -> None:
+    """Deploy the site, or apply changes to it."""
+    perform(options, Operation("site", {"site_service": service}))
+
+
+@click.command(cls=SiteCommand, epilog="holdfast check postgresql")
+@parsing.optional_service
+def check(options: Options, service: str | None) -> None:
+    """Show what deploy would change (--check --diff)."""
+    options = replace(options, ansible=("--check", "--diff", *options.ansible))
+    perform(options, Operation("site", {"site_service": service}))
+
+
+@click.command(cls=SiteCommand, epilog="holdfast upgrade postgresql")
+@parsing.service
+def upgrade(options: Options, service: str) -> None:
+    """Upgrade a service, one member at a time."""
+    effect = f"Upgrade the packages of {service} and restart its members one at a time. Clients may have to reconnect."
+    perform(options, Operation("upgrade", {"site_service": service}, [effect]))
+
+
+@click.command(cls=SiteCommand, epilog="holdfast remove db2\nholdfast remove db2 --service redis")
+@click.argument("host", callback=parsing.not_empty)
+@click.option(
+    "--service",
+    metavar="SERVICE",
+    callback=parsing.not_empty,
+    shell_complete=parsing.complete_service,
+    help="Only from this service. Default: from all.",
+)
+def remove(options: Options, host: str, service: str | None) -> None:
+    """Remove a host from its clusters, dead or alive."""
+    effect = f"Remove {host} from {service or 'every service that it is a member of'}. Its data stays on its disks."
+    perform(options, Operation("remove", {"site_service": service or "all", "remove_host": host}, [effect]))
+
+
+@click.command(cls=SiteCommand, epilog="holdfast mirror\nholdfast mirror etcd,pause --from build")
+@click.argument("names", required=False)
+@click.option("--from", "source", metavar="release|build", help="Download releases (default), or build from source.")
+@click.option("--list", "listing", is_flag=True, help="Only list origin, version and checksum.")
+def mirror(options: Options, names: str | None, source: str | None, listing: bool) -> None:
+    """Fetch the binaries that Debian does not package."""
+    variables: dict[str, Value] = {"mirror_names": names, "mirror_source": source}
+    variables["mirror_state"] = "listed" if listing else None
+    perform(options, Operation("mirror", variables, read_only=listing, progress=not listing, needs_site=False))
+
+
+COMMANDS = (deploy, check, upgrade, remove, mirror)
