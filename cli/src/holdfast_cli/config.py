@@ -25,7 +25,7 @@ class Config:
 
     def value(self, section: str, key: str, variable: str) -> str:
         """Return a setting. The environment variable wins, as in Ansible."""
-        return os.environ.get(variable) or self._parser.get(section, key, fallback="")
+        return os.environ.get(variable) or str(self._parser.get(section, key, fallback=""))
 
     def enabled(self, section: str, key: str, variable: str) -> bool:
         """Return a boolean setting that is off by default."""

@@ -12,10 +12,11 @@ from typing import NoReturn
 import click
 
 from holdfast_cli import errors, installation
-from holdfast_cli.commands import backups, credentials, lab, lifecycle, maintenance, reports
+from holdfast_cli.commands import backups, credentials, init, lab, lifecycle, maintenance, reports, setup
 from holdfast_cli.parsing import Group
 
 SECTIONS: dict[str, tuple[click.Command, ...]] = {
+    "Set up": (init.init, *setup.COMMANDS),
     "Deploy": lifecycle.COMMANDS,
     "Inspect": reports.COMMANDS,
     "Maintain": maintenance.COMMANDS,

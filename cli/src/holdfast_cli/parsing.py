@@ -66,8 +66,7 @@ class SiteCommand(Command):
         try:
             return super().parse_args(ctx, args[:position])
         except click.NoSuchOption as error:
-            error.message += " Other ansible-playbook options go after `--`."
-            raise
+            raise click.UsageError(f"{error.format_message()} Other Ansible options go after `--`.", ctx) from None
 
     def invoke(self, ctx: click.Context) -> Any:
         values = dict(ctx.params)
@@ -100,7 +99,7 @@ def _write_options(
 class Group(click.Group):
     """A group that hands leading shared options to its command, and may have a default command."""
 
-    command_class = SiteCommand
+    command_class: type[click.Command] | None = SiteCommand
 
     def __init__(self, *args: Any, default: str | None = None, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)

@@ -9,6 +9,7 @@ import getpass
 import re
 import sys
 from collections.abc import Sequence
+from itertools import pairwise
 
 import click
 
@@ -51,7 +52,7 @@ def password_prompts(options: Sequence[str], config: Config) -> dict[str, str]:
     if "K" in letters or "--ask-become-pass" in options or become:
         prompts["BECOME password"] = r"(?:BECOME|SUDO) password[^\r\n]*: \Z"
     words = [part for word in options for part in (word.split("=", 1) if word.startswith("--vault-id=") else [word])]
-    identities = [value for name, value in zip(words, words[1:], strict=False) if name == "--vault-id"]
+    identities = [value for name, value in pairwise(words) if name == "--vault-id"]
     identities += config.value("defaults", "vault_identity_list", "ANSIBLE_VAULT_IDENTITY_LIST").split(",")
     for identity in identities:
         name, _at, source = identity.strip().rpartition("@")
@@ -66,7 +67,7 @@ def password_prompts(options: Sequence[str], config: Config) -> dict[str, str]:
 
 def passwords(options: Sequence[str], config: Config) -> dict[str, str]:
     """Ask for the passwords that Ansible will want. Return them by the pattern of Ansible's prompt."""
-    for previous, word in zip(["", *options], options, strict=False):
+    for previous, word in pairwise(["", *options]):
         if INHERITED.search(word) or (word == "-" and previous.endswith("-file")):
             raise CommandError(f"{word}: the run cannot read this shell's pipes. Use a file, or pass --raw", USAGE)
     prompts = password_prompts(options, config)
