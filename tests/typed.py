@@ -50,7 +50,7 @@ def shown(words: list[str]) -> str:
 
 def run_by(make: list[str]) -> str:
     """The last call of ansible-playbook that `make` would run; empty where it runs none."""
-    _, called, rest = made(make).rpartition("bin/holdfast --raw ")
+    _, called, rest = made(make).rpartition("bin/holdfast ")
     if not called:
         return ""
     return shown(shlex.split(rest.partition("\n.venv/bin/")[0]))

@@ -20,7 +20,7 @@ ROOT = Path(__file__).parents[2]
 REPORTS = "{reports}"
 PYTEST = ("-m", "pytest", "-q", f"--junitxml={REPORTS}/junit.xml")
 #: What runs with each supported ansible-core. The other unit tests are of the checkout's own tools.
-SHIPPED = ("tests/unit/plugins", "tests/unit/roles")
+SHIPPED = ("tests/unit/cli", "tests/unit/plugins", "tests/unit/roles")
 
 
 @dataclass(frozen=True)

@@ -46,6 +46,8 @@ def cause(result: Mapping[str, Any]) -> tuple[str, ...]:
     if items:
         return tuple(line for lines in dict.fromkeys(map(cause, items)) for line in lines)
     lines = as_lines(result.get("msg") or result.get("censored") or "no message")
+    if lines == ["Assertion failed"]:
+        return (f"Assertion failed: {result.get('assertion')}",)
     for key in ("stderr", "module_stderr", "stdout", "module_stdout"):
         output = as_lines(result.get(key) or "")
         if output and not set(output) <= set(lines):

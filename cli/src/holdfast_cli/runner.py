@@ -88,7 +88,12 @@ def run(argv: Sequence[str], site: Site, passwords: Mapping[str, str], handler: 
     """Run an ansible-playbook command and return its exit code. Raises CommandError when it was stopped."""
     from ansible_runner import Runner, RunnerConfig  # noqa: PLC0415 - slow to import
 
-    supervisor = Supervisor(handler)
+    def handle(event: Event) -> None:
+        # Ansible's prompts have been answered: they are no output for the user.
+        if not any(re.match(pattern, event.get("stdout", "")) for pattern in passwords):
+            handler(event)
+
+    supervisor = Supervisor(handle)
     with _signals(supervisor.on_signal), private_directory() as directory:
         config = RunnerConfig(
             str(directory),

@@ -15,15 +15,18 @@ from ansible.parsing.dataloader import DataLoader
 from ansible.template import is_trusted_as_template, trust_as_template
 
 from ansible_collections.holdfast.platform.plugins.plugin_utils._services import catalogue, plays
-from tests.typed import DOCS, ROOT, RUNBOOKS, made, run_by, typed
+from tests.typed import DOCS, ROOT, RUNBOOKS, made, run_by, shown, typed
 
 PAGE = (ROOT / "docs/operations/commands.md").read_text(encoding="utf-8")
-ROWS = re.findall(r"^\| `make (.+?)` \| `(ansible-playbook .+?)` \|$", PAGE, re.MULTILINE)
+ROWS = re.findall(r"^\| `holdfast (.+?)` \| `make (.+?)` \| `(ansible-playbook .+?)` \|$", PAGE, re.MULTILINE)
 TARGETS = {
     target
     for line in re.findall(r"^([a-z][a-z -]*):(?!=)", (ROOT / "Makefile").read_text(encoding="utf-8"), re.MULTILINE)
     for target in line.split()
 }
+NEED_A_VARIABLE = set(
+    "connect drill reboot remove restart restore secrets-import secrets-move switchover upgrade".split()
+)
 
 
 def parsed(command: str) -> tuple[str, list[str], dict[str, str]]:
@@ -60,23 +63,43 @@ def unknown(command: str) -> list[str]:
     tags = {tag for found in re.findall(r"tags: \[(.+)\]", text) for tag in found.split(", ")}
     wanted = options[options.index("--tags") + 1].split(",") if "--tags" in options else []
     text += "".join(path.read_text(encoding="utf-8") for path in (ROOT / "roles").glob("*/defaults/main.yml"))
-    return [tag for tag in wanted if tag and tag not in tags] + [name for name in variables if name not in text]
+    services = set(variables.pop("site_service", "all").split(",")) - {"all", *catalogue.load().services}
+    return [*services, *(tag for tag in wanted if tag and tag not in tags), *(n for n in variables if n not in text)]
 
 
-@pytest.mark.parametrize(("make", "own"), ROWS, ids=[make for make, _ in ROWS])
-def test_both_sides_are_the_same_run(make: str, own: str) -> None:
-    playbook, options, variables = parsed(own)
-    wanted = parsed(run_by(shlex.split(make)))
-    defaults = {"drain_state": "drained"} if playbook == "drain" else {"mirror_source": "release"}
-    assert (playbook, options, {**defaults, **variables}) == (*wanted[:2], {**defaults, **wanted[2]})
+def essence(command: str) -> tuple[str, list[str], dict[str, str]]:
+    """The same as `parsed`, without what only repeats a default or depends on the terminal."""
+    playbook, options, variables = parsed(command)
+    defaults = {("drain_state", "drained"), ("mirror_source", "release")}
+    return playbook, options, {k: v for k, v in variables.items() if (k, v) not in defaults and k != "status_width"}
+
+
+@pytest.mark.parametrize(("command", "make", "own"), ROWS, ids=[make for _, make, _ in ROWS])
+def test_all_columns_are_the_same_run(command: str, make: str, own: str) -> None:
+    assert essence(shown(shlex.split(command))) == essence(own) == essence(run_by(shlex.split(make)))
     assert unknown(own) == []
+
+
+@pytest.mark.parametrize(
+    ("make", "options"),
+    [
+        (["run", "SERVICE=any-tag", "HOST=data-a1"], ["--tags", "any-tag", "--limit", "data-a1"]),
+        (["verify", "ARGS=--tags loki,collector -T 5"], ["--tags", "loki,collector", "-T", "5"]),
+        (["backup", "SERVICE=etcd", "ARGS=--tags redis"], ["--tags", "etcd", "--tags", "redis"]),
+        (["remove", "HOST=data-a1", "ARGS=-t redis"], ["--tags", "never", "-t", "redis"]),
+        (["site", "ARGS=--start-at-task 'A b'"], ["--start-at-task", "A b"]),
+    ],
+)
+def test_make_passes_tags_and_options_on(make: list[str], options: list[str]) -> None:
+    _, passed, variables = parsed(run_by(make))
+    assert (passed, variables.get("site_service")) == (options, None)
 
 
 @pytest.mark.parametrize(
     "text", ["C:\\temp\\new", "no {{ zone }} {#4}", 'ann\'s "shop", a$b $(c)', "two\nlines\t", "007"]
 )
 def test_make_passes_text_as_typed(text):
-    words = shlex.split(made(["--old-file=venv", "logs", f"TEXT={text}", f"SERVICE={text}"]))
+    words = shlex.split(run_by(["--old-file=venv", "logs", f"TEXT={text}", f"SERVICE={text}"]))
     given = {
         name: value
         for word in words
@@ -91,7 +114,7 @@ def test_every_command_of_the_docs_is_there() -> None:
     text = "\n".join(path.read_text(encoding="utf-8") for path in DOCS)
     used = set(re.findall(r"(?:`|\$ |&& )make ([a-z][a-z-]*)", text))
     assert used <= TARGETS, f"no such target: {sorted(used - TARGETS)}"
-    said = {make.split()[0] for make, _ in ROWS} | set(re.findall(r"`(?:make )?([a-z-]+)(?: [^`]*)?`", PAGE))
+    said = {make.split()[0] for _, make, _ in ROWS} | set(re.findall(r"`(?:make )?([a-z-]+)(?: [^`]*)?`", PAGE))
     assert used <= said, f"commands.md does not say what these are elsewhere: {sorted(used - said)}"
 
 
@@ -106,7 +129,8 @@ def test_every_command_of_the_docs_means_something(path: Path) -> None:
                 others = [word for word in words if word != setting]
                 taken = setting.partition("=")[2] in made(words) or made(words) != made(others)
                 assert taken, f"{command}: {setting} has no effect"
-            command = run_by(words)
+            # A page may name a target without the variable that it needs.
+            command = "" if not settings and words[0] in NEED_A_VARIABLE else run_by(words)
             unsaid = [name for name, _, _ in (word.partition("=") for word in settings) if f"{name}=" not in PAGE]
             assert not command or not unsaid, f"commands.md does not say what {unsaid} are elsewhere"
         if command and "-m " not in command:
