@@ -1,32 +1,69 @@
 ---
-# Reads only. Every service of every host is asked, whatever was wrong before, and all that is wrong stands at the end.
+# Read-only. Verifies every service on every host, whatever failed before, and ends with the status summary and all failures. Services whose checks
+# would only wait for an unreachable host get the quick check of the status.
+#   site_service: only these services    status_timeout, status_width, site_result_file: as in status.yml
 - name: Reach the hosts
+  hosts: "{{ groups['base'] | default(groups['all'], true) }}"      # other inventories of the run may bring others
+  strategy: linear
+  gather_facts: false
+  become: true
+  tags: [always]
+  tasks:
+    - name: Collect the status of each host
+      holdfast.platform.status:
+        services: "{{ site_service | default([], true) }}"
+        timeout: "{{ status_timeout | default(10, true) }}"
+      register: verify_collected
+
+    - name: Find the services that depend on unreachable hosts
+      holdfast.platform.status:
+        operation: triage
+        services: "{{ site_service | default([], true) }}"
+        survey: "{{ dict(ansible_play_hosts | zip(ansible_play_hosts | map('extract', hostvars, ['verify_collected', 'host']))) }}"
+      run_once: true
+      register: verify_triage
+
+    - name: Record the unreachable hosts
+      ansible.builtin.set_fact:
+        verify_answers: false
+        verify_wrong: ["the host does not answer: {{ verify_collected.host.error }}"]
+      when: verify_collected.host.error | length > 0
+
+- name: Every service
+  ansible.builtin.import_playbook: "{{ lookup('holdfast.platform.plays', 'verify') }}"
+
+- name: Summary
   hosts: "{{ groups['base'] | default(groups['all'], true) }}"      # other inventories of the run may bring others
   strategy: linear
   gather_facts: false
   tags: [always]
   tasks:
-    - name: Ask whether they answer
-      ansible.builtin.ping:
-      ignore_unreachable: true
-      register: verify_reached
+    - name: Summarize the status of the site
+      holdfast.platform.status:
+        operation: report
+        services: "{{ site_service | default([], true) }}"
+        survey: "{{ dict(ansible_play_hosts_all | zip(ansible_play_hosts_all | map('extract', hostvars, ['verify_collected', 'host']))) }}"
+        width: "{{ status_width | default(omit, true) }}"
+        failures: "{{ dict(verify_failing | map(attribute='inventory_hostname') | zip(verify_failing | map(attribute='verify_failed'))) }}"
+        skipped: "{{ verify_triage.skipped_services }}"
+      vars:
+        verify_failing: "{{ ansible_play_hosts_all | map('extract', hostvars) | selectattr('verify_failed', 'defined') }}"
+      run_once: true
+      register: verify_reported
 
-    - name: Keep who does not
-      ansible.builtin.set_fact:
-        verify_answers: false
-        verify_wrong: ["the host does not answer: {{ verify_reached.msg }}"]
-      when: verify_reached.unreachable | default(false)
+    - name: Show the status
+      ansible.builtin.debug:
+        msg: "{{ verify_reported.lines }}"
+      when: verify_reported.lines | length > 0
+      run_once: true
 
-- name: Every service
-  ansible.builtin.import_playbook: "{{ lookup('holdfast.platform.plays', 'verify') }}"
-
-- name: What is wrong
+- name: Failures
   hosts: all
   strategy: linear
   gather_facts: false
   tags: [always]
   tasks:
-    - name: Tell all that is wrong
+    - name: Report the failures of each host
       ansible.builtin.fail:
         msg: "{{ ['Each reason stands above, where it was found. The last one of each service:'] + verify_wrong }}"
       when: verify_wrong is defined

@@ -3,7 +3,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Gather what services bring for modules that all share: ``python -m tests.brought``.
 
-A service's package has `GUARDS` in the file `guard.py`, `LOGINS` in `logins.py`, and `REFUSALS` in `versions.py`.
+A service's package has `GUARDS` in the file `guard.py`, `LOGINS` in `logins.py`, `REFUSALS` in `versions.py`,
+`STATUS` in `status.py` and `LISTINGS` in `listing.py`.
 Ansible carries to a host only what a module imports by name, so these imports have to be written down. Each stands in a
 function, as a host compiles whatever is imported, each time.
 """
@@ -20,6 +21,8 @@ UTILS = Path(__file__).parents[1] / "plugins/module_utils"
 KINDS = {
     "_certificate/logins.py": ("LOGINS", "Logins that services bring, by kind", "logins.py"),
     "_cluster/guards.py": ("GUARDS", "Guards that services bring, by kind", "guard.py"),
+    "_cluster/statuses.py": ("STATUS", "Status checks of services, by the kind of their guard", "status.py"),
+    "_copies/listings.py": ("LISTINGS", "Backup listings of services that do not use restic", "listing.py"),
     "_cluster/versions.py": ("REFUSALS", "Why a package may not go from one version to another", "versions.py"),
 }
 PREFIX = "from ansible_collections.holdfast.platform.plugins.module_utils"

@@ -57,6 +57,7 @@ class ActionModule(ActionBase):
         known = catalogue.load(check=False)
         inventory = Inventory(variables, self._templar)
         asked = plays.asked(known, context.CLIARGS.get("tags", ())) - {*context.CLIARGS.get("skip_tags", ())}
+        asked &= plays.DEPLOYED or asked
         name = str(variables["inventory_hostname"])
         site, services = wanted.wanted(known, inventory, asked, name)
         key = settled.new_key() if founding else ""

@@ -13,7 +13,7 @@ author: [Holdfast founders (@holdfast)]
 description:
   - Writes the plays into the temporary directory of the run, in the catalogue's order, and returns the file's path.
   - So a service is part of every playbook as soon as there is its role.
-  - With C(--tags) that are services, only their plays are there.
+  - With the extra variable C(site_service), or with C(--tags) that are services, only their plays are there.
 options:
   _terms:
     description: A verb, such as V(main) or V(backup).
@@ -59,12 +59,16 @@ class LookupModule(LookupBase):
         partial = PLAN in known and any(name.startswith("pool_") and not known[name] for name in known)
         groups = [name for name, hosts in known.items() if hosts or partial]
         tags = context.CLIARGS.get("tags", ())
-        if verb in plays.NAMED and set(tags) <= {"all"} and not context.CLIARGS.get("syntax"):
-            Display().warning(f"no service is named, so {verb} does nothing; add --tags with the service")
         try:
-            text = plays.text(verb, catalogue.load(), tags, groups)
+            services = catalogue.load()
+            chosen = plays.selected(self._templar.template((variables or {}).get("site_service")), services, verb)
+            text = plays.text(verb, services, tags, groups, chosen)
         except InvalidError as error:
             raise AnsibleError(str(error)) from error
+        if verb in plays.NAMED and not chosen and set(tags) <= {"all"} and not context.CLIARGS.get("syntax"):
+            Display().warning(f"no service is named, so {verb} does nothing; add -e site_service=NAME")
+        if verb == "main":
+            plays.DEPLOYED.update(chosen or services.services)
         path = Path(constants.DEFAULT_LOCAL_TMP, f"{verb}.yml")
         path.write_text(text, encoding="utf-8")
         return [str(path)]

@@ -47,6 +47,11 @@ options:
     description: Stands at the nodes for people to read, while they are drained.
     type: str
     default: maintenance
+  match_why:
+    description: With O(state=released), leave a node cordoned that was drained for another reason than O(why).
+    type: bool
+    default: false
+    version_added: 0.2.0
   timeout:
     description: Seconds for one node, to become empty or to be ready.
     type: int
@@ -91,6 +96,7 @@ def main() -> None:
             "nodes": {"type": "list", "elements": "str", "required": True},
             "skip_absent": {"type": "bool", "default": False},
             "why": {"type": "str", "default": "maintenance"},
+            "match_why": {"type": "bool", "default": False},
             "timeout": {"type": "int", "default": 300},
             **ARGUMENTS,
         },
@@ -101,7 +107,8 @@ def main() -> None:
         client = Client(read_kubeconfig(given["kubeconfig"]))
         nodes = [Node(client, name, given["kubeconfig"]) for name in given["nodes"]]
         if given["state"] == "released":
-            released = [node.name for node in nodes if node.release(given["timeout"], check=check)]
+            why = given["why"] if given["match_why"] else ""
+            released = [node.name for node in nodes if node.release(given["timeout"], check=check, why=why)]
             module.exit_json(changed=bool(released), nodes=released)
         if given["state"] == "absent":
             deleted = [node.name for node in nodes if node.delete(check=check)]

@@ -26,6 +26,7 @@ OWN_LABS = {
     "test_runner.py": "first",
     "test_lab.py": "lab",
     "test_pki.py": "pki",
+    "test_tutorial.py": "tutorial",
     "test_ways.py": "first",
 }
 

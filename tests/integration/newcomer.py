@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Somebody with five fresh machines, who types what docs/first-site.md says, word for word.
+"""Somebody with five fresh machines, who types what docs/first-site-playbooks.md says, word for word.
 
 The machines are a lab's hosts, of which the newcomer knows only the addresses. What the lab adds:
 
@@ -43,6 +43,7 @@ ANSWERS = {
     "Retype new password: ": PASSWORD,
     "BECOME password: ": PASSWORD,
     "'s password: ": PASSWORD,
+    "[y/N]: ": "y",
 }
 BLOCK = re.compile(r"(?:`(?P<file>[^`\n]+)`:\n\n)?^```\w+\n(?P<text>.*?)^```$", re.MULTILINE | re.DOTALL)
 PROMPT = re.compile(r"\[status (\d+)\] ")
@@ -59,28 +60,40 @@ def instructions(page: str) -> list[tuple[str, str]]:
         if block["file"]:
             found.append((block["file"], block["text"]))
             continue
-        commands = [("", line[2:]) for line in block["text"].splitlines() if line.startswith("$ ")]
+        commands = [("", line[2:]) for line in block["text"].replace("\\\n", "").splitlines() if line.startswith("$ ")]
         assert commands, f"neither a file that the line above it names nor commands:\n{block['text']}"
         found += commands
     return found
 
 
 class Terminal:
-    """A shell in an empty home directory. Questions get their ANSWERS."""
+    """A shell in an empty home directory. Questions get their ANSWERS.
 
-    def __init__(self, home: Path) -> None:
+    uid: of the user ada, who owns the directory and has the distribution's Python; 0 for root.
+    """
+
+    def __init__(self, home: Path, uid: int = 0) -> None:
         # SSH looks for its files in the home directory that passwd(5) names, whatever HOME says.
         passwd = home / ".passwd"
-        passwd.write_text(f"root:x:0:0::{home}:/bin/bash\n{Path('/etc/passwd').read_text()}")
+        passwd.write_text(
+            f"{'ada' if uid else 'root'}:x:{uid}:{uid}::{home}:/bin/bash\n{Path('/etc/passwd').read_text()}"
+        )
         own = Path(sys.executable)
         path = [
             str(own.resolve().parent),
             *(part for part in os.environ["PATH"].split(":") if Path(part) != own.parent),
         ]
+        drop = f"setpriv --reuid {uid} --regid {uid} --clear-groups" if uid else ""
+        path = [f"{home}/.local/bin", "/usr/bin", "/bin"] if uid else path
         kept = {name: value for name, value in os.environ.items() if not name.startswith(OURS)}
         self._shell = pexpect.spawn(
             "unshare",
-            ["--mount", "sh", "-c", f"mount --bind '{passwd}' /etc/passwd; exec bash --norc --noprofile --noediting"],
+            [
+                "--mount",
+                "sh",
+                "-c",
+                f"mount --bind '{passwd}' /etc/passwd; exec {drop} bash --norc --noprofile --noediting",
+            ],
             env=kept
             | {
                 "HOME": str(home),
@@ -160,7 +173,7 @@ def newcomer(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Newcomer]:
         (home / ".gitconfig").write_text("[user]\nname = Ada\nemail = ada@example.org\n", encoding="utf-8")
         (home / ".ansible.cfg").write_text("[defaults]\ncollections_path = ~/older\n", encoding="utf-8")
         (home / ".ansible/collections/ansible_collections/holdfast/platform/playbooks").mkdir(parents=True)  # left over
-        page = (ROOT / "docs/first-site.md").read_text(encoding="utf-8")
+        page = (ROOT / "docs/first-site-playbooks.md").read_text(encoding="utf-8")
         for text, own in {
             **{address: lab.address(host) for address, host in HOSTS.items()},
             "198.51.100.20": ", ".join(lab.evaluated("site_admin")),

@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A site's play as a job of ansible-runner: no terminal, own artifacts, an event stream, and true exit codes.
 
-The job is the script of docs/operations/ci.md, word for word, for the site that docs/first-site.md leads to.
+The job is the script of docs/operations/ci.md, word for word, for the site that docs/first-site-playbooks.md leads to.
 """
 
 from __future__ import annotations

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The ways to run a site that docs/operations/ways.md names, each at the site that docs/first-site.md leads to."""
+"""The ways to run a site that docs/operations/ways.md names, each at the site of docs/first-site-playbooks.md."""
 
 from __future__ import annotations
 

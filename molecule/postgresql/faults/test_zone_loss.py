@@ -20,6 +20,7 @@ from tests.chaos.report import table
 from tests.chaos.services.postgresql import PostgreSQL
 from tests.integration.conftest import ROOT, RunningLab
 from tests.integration.postgresql_client import Cluster
+from tests.operating import Holdfast
 from tests.runs import good
 from tests.waiting import eventually
 
@@ -90,10 +91,12 @@ def test_a_lost_zone_loses_no_commit_verify_names_it_and_a_run_afterwards_change
         seen["dead"] = fault.victims[0]
         eventually(lambda: service.leader() != fault.victims[0], 90, "another leader")
         seen["leader"] = service.leader()
+        eventually(lambda: Holdfast(lab).services()["postgresql"]["state"] == "degraded", 60, "status sees it serve")
 
     round_of(service, "zone-kill", capsys, verify)
     assert seen["verify"].returncode != 0
     assert seen["dead"] in seen["verify"].stdout
+    assert "nreachable: zone " in " ".join(seen["verify"].stdout.split())
     eventually(lambda: healthy(lab), 120, "everything is back in sync after the zone was healed")
     done = figures(lab, tmp_path)
     assert {name: item["changed"] for name, item in done.items() if item["changed"]} == {}

@@ -47,7 +47,7 @@ def services(lab: RunningLab) -> set[str]:
 
 @pytest.fixture(scope="module")
 def installed(tmp_path_factory: pytest.TempPathFactory) -> Path:
-    """A directory with the collection's archive installed, as docs/first-site.md has it."""
+    """A directory with the collection's archive installed, as docs/first-site-playbooks.md has it."""
     directory = tmp_path_factory.mktemp("installed")
     galaxy = [str(PROGRAMS / "ansible-galaxy"), "collection"]
     subprocess.run([*galaxy, "build", ROOT, "--output-path", directory], check=True, capture_output=True)
@@ -55,7 +55,7 @@ def installed(tmp_path_factory: pytest.TempPathFactory) -> Path:
     # By force, for the checkout has this collection, too.
     options = ["--no-deps", "--force", "-p", str(directory)]
     subprocess.run([*galaxy, "install", str(archive), *options], check=True, capture_output=True)
-    page = (ROOT / "docs/first-site.md").read_text(encoding="utf-8")
+    page = (ROOT / "docs/first-site-playbooks.md").read_text(encoding="utf-8")
     settings = page.partition("`ansible.cfg`:\n\n```ini\n")[2].partition("```")[0]
     (directory / "ansible.cfg").write_text(
         re.sub(r"^(inventory|remote_user|vault_password_file) = .*\n", "", settings, flags=re.MULTILINE),

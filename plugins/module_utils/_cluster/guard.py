@@ -82,6 +82,12 @@ class Preparing(Protocol):
     def away(self, name: str, *, returns: bool) -> AbstractContextManager[None]:
         """Prepare it, and undo that whatever happens meanwhile. returns: whether the member comes back."""
 
+    def prepare(self, name: str) -> None:
+        """The first half of `away`, for a reboot, which ends this process."""
+
+    def resume(self) -> None:
+        """The second half of `away`."""
+
 
 @runtime_checkable
 class Owed(Protocol):

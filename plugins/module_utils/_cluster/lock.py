@@ -249,6 +249,7 @@ class Unlocked(Lock):
 
     def __init__(self) -> None:
         """Nobody is asked."""
+        self.patience = 0
 
     def __exit__(self, *_: object) -> None:
         """Nothing to let go of."""
@@ -267,6 +268,12 @@ class Unlocked(Lock):
 
     def insist(self) -> None:
         """Nothing can be lost."""
+
+    def leave(self) -> None:
+        """There is no lease to renew."""
+
+    def release(self) -> None:
+        """There is no lease to end."""
 
     def others(self) -> list[str]:
         """Nobody waits."""

@@ -155,18 +155,24 @@ class Adapter:
         if not returns or len(self.client.members) == 1:
             yield
             return
-        others = [member for member in self.client.members if member != name]
         try:
-            self._tell(others, NARROW)
-            with suppress(Failed):  # it only makes the return quicker
-                self._try(others, lambda member: self.client.ask(member, "/_flush", method="POST", seconds=ALL))
+            self.prepare(name)
             yield
             until(lambda: self.load()._unfit(name), BACK, 1, self.clock)  # noqa: SLF001
         finally:
-            if reason := until(self._widened, WIDEN, 1, self.clock):
-                raise Failed(
-                    f"{reason}. Lost copies are not made anew until {ALLOCATION} is all again: run the site again"
-                )
+            self.resume()
+
+    def prepare(self, name: str) -> None:
+        """Stop the allocation of replicas, and flush."""
+        if others := [member for member in self.client.members if member != name]:
+            self._tell(others, NARROW)
+            with suppress(Failed):  # it only makes the return quicker
+                self._try(others, lambda member: self.client.ask(member, "/_flush", method="POST", seconds=ALL))
+
+    def resume(self) -> None:
+        """Allow the allocation of replicas again."""
+        if reason := until(self._widened, WIDEN, 1, self.clock):
+            raise Failed(f"{reason}. Lost copies are not made anew until {ALLOCATION} is all again: run the site again")
 
     def _widened(self) -> str:
         try:

@@ -135,9 +135,13 @@ class Node:
                 raise Failed(f"{self.name} is not empty after {seconds:g} s and stays cordoned: {'; '.join(reasons)}")
         return leaving
 
-    def release(self, seconds: float, *, check: bool) -> bool:
-        """Let it have pods again once it is ready, when it was drained here. Tells whether it was. Raises Failed."""
-        if not ours(self.read()):
+    def release(self, seconds: float, *, check: bool, why: str = "") -> bool:
+        """Let it have pods again once it is ready, when it was drained here. Tells whether it was. Raises Failed.
+
+        why: only when it was drained for this reason.
+        """
+        node = self.read()
+        if not ours(node) or why not in ("", node["metadata"]["annotations"][MARK]):
             return False
         if not check:
             trouble = until(lambda: unready(self.read()), seconds, 1)

@@ -6,18 +6,20 @@
 from __future__ import annotations
 
 import contextlib
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Iterator, Mapping
 from dataclasses import dataclass
 from typing import Any
 
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
 from ansible_collections.holdfast.platform.plugins.module_utils._host.wait import REAL, Clock, until
 from ansible_collections.holdfast.platform.plugins.module_utils._redis import cluster, shards_guard
-from ansible_collections.holdfast.platform.plugins.module_utils._redis.client import split
+from ansible_collections.holdfast.platform.plugins.module_utils._redis.client import pairs, split
 from ansible_collections.holdfast.platform.plugins.module_utils._redis.cluster import Access, Member, Reading
 
 #: Milliseconds for which writes wait while the lead moves; they go on by themselves when it does not.
 PAUSE = 20000
+#: Seconds until every Sentinel knows a replica's new priority. They send INFO every 10 s.
+REFRESH = 25
 
 
 @dataclass(frozen=True)
@@ -159,6 +161,35 @@ class Adapter:
             finally:
                 with contextlib.suppress(Failed):
                     leader.pipeline([("CLIENT", "UNPAUSE"), ("CLIENT", "KILL", "TYPE", "normal")])
+
+    @contextlib.contextmanager
+    def preferring(self, name: str) -> Iterator[None]:
+        """Give a replica the best priority for a while: SENTINEL FAILOVER takes no target. Raises Failed."""
+        state = self.load()
+        priority = state.reading.members[name].priority
+        rivals = [one.priority for one in state.reading.members.values() if one.name != name and one.role == "slave"]
+        if not priority or 1 in rivals:
+            raise Failed(f"replica-priority keeps the Sentinels from electing {name}")
+        self._prioritize(name, 1)
+        try:
+            self._insist(lambda: self._unaware(name), REFRESH)
+            yield
+        finally:
+            self._prioritize(name, priority)
+
+    def _prioritize(self, name: str, priority: int) -> None:
+        with self.access.client(self.members[name]) as client:
+            client.call("CONFIG", "SET", "replica-priority", priority)
+            client.call("CONFIG", "REWRITE")  # a promotion writes the file as well
+
+    def _unaware(self, name: str) -> str:
+        for sentinel, address in self.sentinels.items():
+            with self.access.client(address) as client:
+                replicas = [pairs(entry) for entry in client.call("SENTINEL", "REPLICAS", self.name)]
+            known = {cluster.join(one["ip"], one["port"]): str(one["slave-priority"]) for one in replicas}
+            if known.get(self.members[name]) != "1":
+                return f"the Sentinel of {sentinel} has not seen the new priority of {name}"
+        return ""
 
     def _insist(self, look: Callable[[], str], seconds: float) -> None:
         reason = until(look, seconds, 0.1, self.clock)

@@ -41,6 +41,11 @@ class State:
         """Tell whether the member has slots."""
         return bool(self._node(name).slots)
 
+    def leader_of(self, name: str) -> str:
+        """Name the primary that a replica follows; empty when there is none."""
+        primary = self._node(name).primary
+        return next((node.name for node in self.reading.nodes.values() if primary and node.id == primary), "")
+
     def reasons(self, name: str) -> list[str]:
         """Say why the member may not stop now."""
         if self.down(name):

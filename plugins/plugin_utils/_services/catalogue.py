@@ -16,7 +16,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Callable, Container, Iterable, Iterator, Mapping, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from datetime import timedelta
 from functools import cache
 from pathlib import Path
@@ -179,6 +179,22 @@ class Logs:
 
 
 @dataclass(frozen=True)
+class Connect:
+    """How clients connect.
+
+    ports: names of ports, the main one first. users: the role variable that declares users by name. user, secret: the
+    built-in account. settings: {label: role variable}. example: a client's command line, with placeholders.
+    """
+
+    ports: Sequence[str]
+    users: str = ""
+    user: str = ""
+    secret: str = ""
+    settings: Mapping[str, str] = field(default_factory=dict)
+    example: Sequence[str] = ()
+
+
+@dataclass(frozen=True)
 class Service:
     """One descriptor.
 
@@ -193,6 +209,8 @@ class Service:
     verbatim: variables whose values the service should get as they are written.
     programs: what its hosts install from the mirror.
     data: patterns of files that are there when a host has data of such a server, whoever set it up.
+    units: the systemd units of a member, the main one first; None where the descriptor does not name them.
+    leader: an endpoint that answers with status 200 on the leader only.
     """
 
     name: str
@@ -228,6 +246,9 @@ class Service:
     hosts: Mapping[str, str]
     last: tuple[str, ...]
     follows: tuple[str, ...]
+    units: tuple[str, ...] | None = None
+    leader: Endpoint | None = None
+    connect: Connect | None = None
 
     def at(self, verb: str) -> str:
         """Return the pattern of hosts where a verb runs; empty for one that another service calls.
@@ -550,6 +571,9 @@ def _service(name: str, descriptor: _Descriptor) -> Service:
         hosts=document.get("hosts", {}),
         last=tuple(document.get("last", ())),
         follows=tuple(document.get("follows", ())),
+        units=tuple(document["units"]) if "units" in document else None,
+        leader=Endpoint(**document["leader"]) if "leader" in document else None,
+        connect=Connect(**document["connect"]) if "connect" in document else None,
     )
 
 
@@ -588,6 +612,7 @@ def _judged(catalogue: Catalogue, service: Service) -> Iterator[Problem]:
     owned = {f"{secret.owner}/{secret.name}" for one in known.values() for secret in one.secrets}
     named = [(f"{_key(endpoint)}.login.secret", endpoint.secret) for endpoint in service.metrics]
     named += [(f"{_key(endpoint)}.ca", endpoint.ca) for endpoint in service.metrics]
+    named += [("connect.secret", service.connect.secret)] if service.connect else []
     for key, name in named:
         if name and service.path(name) not in owned:
             yield Problem(file, key, name, "unknown secret", nearest(name, owned if "/" in name else secrets))
@@ -615,16 +640,17 @@ def _judged_ports(catalogue: Catalogue, service: Service) -> Iterator[Problem]:
         if flow.to not in ports:
             yield Problem(file, f"flows[{number}].to", flow.to, "unknown port", nearest(flow.to, ports))
     asked = [(_key(endpoint), endpoint.port) for endpoint in service.metrics]
-    asked += [(key, one.port) for key, one in (("probe", service.probe), ("login", service.login)) if one]
+    endpoints = {"probe": service.probe, "login": service.login, "leader": service.leader}
+    asked += [(key, one.port) for key, one in endpoints.items() if one]
     if service.probes and service.probes not in ports:
         yield Problem(file, "probes", service.probes, "unknown port", nearest(service.probes, ports))
     for key, name in asked:
         if name not in ports:
             yield Problem(file, f"{key}.port", name, "unknown port", nearest(name, ports))
-    for certificate in service.certificates:
-        for name in certificate.ports:
+    lists = {f"certificates.{certificate.name}.ports": certificate.ports for certificate in service.certificates}
+    for key, names in {**lists, "connect.ports": tuple(service.connect.ports) if service.connect else ()}.items():
+        for name in names:
             if name not in ports:
-                key = f"certificates.{certificate.name}.ports"
                 yield Problem(file, key, name, "unknown port", nearest(name, ports))
 
 

@@ -25,7 +25,7 @@ def probes(
     """
     placed = list(services)
     askers = [
-        (host["zone"], _place(host, catalogue.port(service.name, service.probes, overrides)))
+        (host["zone"], place(host, catalogue.port(service.name, service.probes, overrides)))
         for service in placed
         if service.probes
         for host in hosts(service.name)
@@ -36,13 +36,13 @@ def probes(
             continue
         port = catalogue.port(service.name, service.entrance.port, overrides)
         for host in hosts(service.name):
-            place, elsewhere = _place(host, port), [asker for zone, asker in askers if zone != host["zone"]]
+            target, elsewhere = place(host, port), [asker for zone, asker in askers if zone != host["zone"]]
             found.append(
                 {
                     "service": service.name,
                     "host": host["name"],
                     "zone": host["zone"],
-                    "target": f"https://{place}{service.probe.path}" if service.probe else place,
+                    "target": f"https://{target}{service.probe.path}" if service.probe else target,
                     "way": way(service, service.entrance.port),
                     "askers": elsewhere or [asker for _, asker in askers],
                 }
@@ -58,6 +58,6 @@ def way(service: Service, port: str) -> str:
     return "tls" if own else "tcp"
 
 
-def _place(host: Host, port: int) -> str:
+def place(host: Host, port: int) -> str:
     """Return address and port as a URL has them."""
     return f"[{host['address']}]:{port}" if ":" in host["address"] else f"{host['address']}:{port}"

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Read an internal variable of a role before the role runs."""
+"""Read a variable of a role without running the role."""
 
 from __future__ import annotations
 
@@ -32,11 +32,21 @@ def read(
     """
     if not defines(service, name):
         return None
-    internal, defaults = (service.directory / part / "main.yml" for part in ("vars", "defaults"))
-    own = loader.load_from_file(str(internal), trusted_as_template=True)
-    given = loader.load_from_file(str(defaults), trusted_as_template=True) if defaults.is_file() else {}
-    whole = templar.copy_with_new_env(available_variables={**(given or {}), **variables, **own})
-    value = own[f"__{service.name}_{name}"]
+    scope = _scope(service, variables, loader)
+    whole, value = templar.copy_with_new_env(available_variables=scope), scope[f"__{service.name}_{name}"]
     if isinstance(value, Mapping):
         return {key: whole.template(item) for key, item in value.items() if key not in without}
     return whole.template(value)
+
+
+def public(service: Service, name: str, variables: Mapping[str, Any], templar: Any, loader: Any) -> Any:
+    """Return a variable that users may set, or else the role's default; None when there is neither."""
+    scope = _scope(service, variables, loader)
+    return templar.copy_with_new_env(available_variables=scope).template(scope.get(name))
+
+
+def _scope(service: Service, variables: Mapping[str, Any], loader: Any) -> dict[str, Any]:
+    """Return a host's variables between the role's defaults and its internal variables."""
+    files = (service.directory / part / "main.yml" for part in ("defaults", "vars"))
+    given, own = (loader.load_from_file(str(one), trusted_as_template=True) if one.is_file() else {} for one in files)
+    return {**(given or {}), **variables, **(own or {})}

@@ -31,6 +31,23 @@ argument_specs:
         description: The verb, a file of the role's tasks.
         type: str
         required: true
+  turn:
+    short_description: One host's turn in a rolling reboot, a rolling restart or a switchover
+    description: Records the start and the end in the audit log, and fails if the host's members do not recover.
+    options:
+      turn_operation:
+        description: The operation.
+        type: str
+        choices: [reboot, restart, switchover]
+        required: true
+      turn_plan:
+        description: The plan, from the module rollout_plan.
+        type: dict
+        required: true
+      turn_timeout:
+        description: Seconds for the host to boot, and for its members to recover.
+        type: int
+        required: true
   silenced:
     short_description: Let the Alertmanagers tell nobody of what is expected
     description: From whichever of their hosts answers. Nothing happens at a site without any.

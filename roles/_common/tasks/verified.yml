@@ -1,7 +1,7 @@
 ---
 # Verifies one service, and lets the host's other services be asked although this one is wrong: what is wrong is kept for the end of the run.
 - name: Ask the service
-  when: verify_answers | default(true)
+  when: verify_answers | default(true) and verified_service not in verify_triage.skipped_services | default([])
   block:
     - name: Verify
       ansible.builtin.include_role:
@@ -12,6 +12,7 @@
     - name: Keep what is wrong
       ansible.builtin.set_fact:
         verify_wrong: "{{ verify_wrong | default([]) + __common_reasons }}" # noqa: var-naming[no-role-prefix]
+        verify_failed: "{{ verify_failed | default([]) + ([verified_service] if __common_said else []) }}" # noqa: var-naming[no-role-prefix]
         ansible_failed_result: {}
       vars:
         __common_said: "{{ ansible_failed_result | default({}, true) }}"

@@ -20,4 +20,10 @@ types:
   alertmanager_group_wait: {type: duration, allow: [0]}
   alertmanager_group_interval: {type: duration, min: 1s}
   alertmanager_repeat_interval: {type: duration, min: 1s}
+units: [prometheus-alertmanager.service]
+connect:
+  ports: [web]
+  user: admin
+  secret: web
+  example: [curl, --cacert, "{ca}", --user, "{user}", "https://{host}:{port}/api/v2/alerts"]
 verbs: [main, verify]

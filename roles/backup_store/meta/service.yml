@@ -13,5 +13,6 @@ secrets:
 types:
   backup_store_quota: {type: size, unit: B, min: 1MiB}
   backup_store_keep_deleted: {type: duration, unit: d}
+units: [holdfast-backup-store.service]
 verbs: [main, verify, rotate]
 last: [rotate]    # services take a new value before who uses it does

@@ -11,4 +11,5 @@ certificates:
 probes: probes
 metrics: {port: probes}
 logs: {units: [prometheus-blackbox-exporter.service]}
+units: [prometheus-blackbox-exporter.service]
 verbs: [main, verify]

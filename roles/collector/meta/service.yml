@@ -22,4 +22,5 @@ types:
   collector_slow: {type: duration, unit: ms}
   collector_queue: {type: size, unit: MiB, min: 1MiB}
   collector_verify_timeout: {type: duration, unit: s, max: 9m}      # the search covers the last ten minutes
+units: [holdfast-collector.service]
 verbs: [main, verify]

@@ -45,4 +45,9 @@ verbatim: [consul_kv]
 types:
   consul_raft_multiplier: {type: count, min: 1, max: 10}
   consul_backup_keep: {type: map, keys: [last, yearly], values: {type: count, allow: [unlimited, -1]}}
+units: [consul.service]
+connect:
+  ports: [https, dns]
+  users: consul_tokens
+  settings: {datacenter: consul_datacenter}
 verbs: [main, verify, backup, restore, rotate, upgrade, remove]

@@ -19,5 +19,6 @@ certificates:
 inputs:
   consul_agent_services: {port: int, tags: list, checks: list}
 programs: [consul]
+units: [consul.service]
 verbs: [main, verify, rotate, upgrade, remove]
 hosts: {remove: "consul:consul_agent"}

@@ -5,4 +5,5 @@ kind: stateless
 everywhere: true
 after: [consul]
 connects: {consul: [dns, dns_tcp]}
+units: [holdfast-consul-names.service]
 verbs: [main, verify]

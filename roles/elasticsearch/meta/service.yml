@@ -38,5 +38,10 @@ data: [/var/lib/elasticsearch/node.lock, /var/lib/elasticsearch/nodes/0/node.loc
 logs:
   units: [prometheus-elasticsearch-exporter.service]
   files: [/var/log/elasticsearch/*_server.json]
+units: [elasticsearch.service]
+connect:
+  ports: [http]
+  users: elasticsearch_users
+  example: [curl, --cacert, "{ca}", --user, "{user}", "https://{host}:{port}/"]
 verbs: [main, verify, backup, restore, rotate, upgrade, remove]
 title: Elasticsearch

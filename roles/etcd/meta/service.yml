@@ -24,4 +24,6 @@ types:
   etcd_election_timeout: {type: duration, unit: ms}
   etcd_quota_backend_bytes: {type: size, unit: B, min: 1MiB, allow: [0, -1]}
   etcd_backup_keep: {type: map, keys: [last, yearly], values: {type: count, allow: [unlimited, -1]}}
+units: [etcd.service]
+connect: {ports: [client], user: root, secret: root}
 verbs: [main, verify, backup, restore, rotate, upgrade, remove]

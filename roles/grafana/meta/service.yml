@@ -18,4 +18,6 @@ probe: {port: web, path: /api/health}
 inputs:
   grafana_teams: {email: str, folders: dict}
 logs: {units: [grafana-server.service]}
+units: [grafana-server.service]
+connect: {ports: [web], user: admin, secret: admin}
 verbs: [main, verify]

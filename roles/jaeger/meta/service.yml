@@ -16,4 +16,5 @@ reads: [logs/reader]
 probe: {port: web, path: /}
 programs: [jaeger]
 logs: {units: [holdfast-jaeger.service]}
+units: [holdfast-jaeger.service]
 verbs: [main, verify]

@@ -10,4 +10,5 @@ flows:
   - {from: keepalived, to: vrrp}
 inputs:
   keepalived_instances: {address: str, router_id: int, interface: str, check: str, port: int, path: str, ca: str}
+units: [keepalived.service]
 verbs: [main, verify]

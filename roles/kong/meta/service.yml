@@ -24,4 +24,6 @@ packages: [kong]
 logs:
   units: [holdfast-kong-control.service]
   files: [/usr/local/kong/logs/access.log, /usr/local/kong/logs/error.log]
+units: [kong.service, holdfast-kong-control.service]
+connect: {ports: [https]}
 verbs: [main, verify, upgrade]

@@ -12,4 +12,5 @@ uses:
   postgresql: {secret: password}
 connects: {postgresql: leader}
 logs: {units: [holdfast-kong-database.service]}
+units: [holdfast-kong-database.service]
 verbs: [main, verify, rotate]

@@ -41,5 +41,6 @@ types:
   kubernetes_certificate_days: {type: duration, unit: d}
   kubernetes_remove_timeout: {type: duration, unit: s}
   kubernetes_backup_keep: {type: map, keys: [last, yearly], values: {type: count, allow: [unlimited, -1]}}
+units: []
 verbs: [main, verify, backup, restore, rotate, upgrade, remove, drill]
 hosts: {upgrade: "kubernetes:kubernetes_worker", remove: "kubernetes:kubernetes_worker"}

@@ -8,5 +8,6 @@ types:
   kubernetes_content_dns_cache: {type: duration, unit: s}
   kubernetes_content_nodes_timeout: {type: duration, unit: s}
   kubernetes_content_timeout: {type: duration, unit: s}
+units: []
 verbs: [main, verify]
 follows: [kubernetes]    # kube-proxy is of the cluster's version

@@ -153,6 +153,19 @@ argument_specs:
     short_description: Check a node of Kubernetes
     description: Reads only. Takes the variables of the entry point main.
     options: {}
+  maintenance:
+    short_description: Drain a node before a rolling reboot or restart, and uncordon it afterwards
+    description: Takes the variables of the entry point main.
+    options:
+      maintenance_state:
+        description: Whether the node's turn begins or ends.
+        type: str
+        choices: [begin, end]
+        required: true
+      maintenance_serving:
+        description: The hosts that served when the operation began, by service.
+        type: dict
+        required: true
   upgrade:
     short_description: Bring a node to the version of the lock file
     description: Takes the variables of the entry point main. The verb upgrade of kubernetes calls it when it is a node's

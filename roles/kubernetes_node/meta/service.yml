@@ -18,5 +18,6 @@ logs: {units: [containerd.service, kubelet.service, kubernetes-balancer.service]
 types:
   kubernetes_node_memory: {type: size, unit: MiB}
   kubernetes_node_drain_timeout: {type: duration, unit: s}
-verbs: [main, verify, upgrade]
+units: [kubelet.service, containerd.service, kubernetes-balancer.service]
+verbs: [main, verify, upgrade, maintenance]
 hosts: {upgrade: ""}     # one of the steps of the cluster's

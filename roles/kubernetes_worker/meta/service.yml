@@ -6,4 +6,5 @@ kind: stateless
 after: [kubernetes]
 reads: [kubernetes/ca]
 data: [/etc/kubernetes/kubelet.conf]
+units: []
 verbs: [main, verify, rotate]

@@ -14,4 +14,5 @@ types:
   logs_keep: {type: map, values: {type: duration, unit: d}}
   logs_max_size: {type: size, unit: B, min: 1GiB, allow: [unlimited]}
   logs_replicas: {type: count}
+units: []
 verbs: [main, verify, rotate]

@@ -19,4 +19,5 @@ probe: {port: http, path: /ready}
 types:
   loki_keep: {type: map, values: {type: duration, unit: d}}
   loki_remove_timeout: {type: duration, unit: s, min: 1s}
+units: [loki.service]
 verbs: [main, verify, remove]

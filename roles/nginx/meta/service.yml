@@ -24,5 +24,7 @@ types:
   nginx_max_fails: {type: count}
   nginx_tries: {type: count, min: 1}
 logs: {files: [/var/log/nginx/access.log, /var/log/nginx/error.log]}
+units: [nginx.service]
+connect: {ports: [https, http]}
 verbs: [main, verify]
 title: nginx

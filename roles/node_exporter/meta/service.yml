@@ -10,4 +10,5 @@ certificates:
   node_exporter: {owner: prometheus, usage: [server, client], ports: [metrics]}
 metrics: {port: metrics}
 logs: {units: [prometheus-node-exporter.service]}
+units: [prometheus-node-exporter.service]
 verbs: [main, verify]

@@ -58,5 +58,11 @@ types:
   postgresql_backup_limit: {type: size, unit: B, min: 1MiB}
   postgresql_rotation_drain: {type: duration, unit: s}
   postgresql_upgrade_longest_transaction: {type: duration, unit: s}
+units: [patroni.service, pgbouncer.service, haproxy.service]
+connect:
+  ports: [leader, replicas]
+  users: postgresql_roles
+  settings: {databases: postgresql_databases}
+  example: [psql, "host={hosts} port={port} user={user} dbname={databases} sslmode=verify-full sslrootcert={ca}"]
 verbs: [main, verify, backup, restore, upgrade, remove, drill, rotate]
 hosts: {drill: "{{ drill_group | default('pool_spare') }}"}     # hosts that are no members

@@ -21,4 +21,10 @@ types:
   prometheus_retention_time: {type: duration, min: 2h, allow: [0, 0s, 0d]}       # a block covers 2 hours
   prometheus_retention_size: {type: size, unit: B, min: 256MB, allow: [0]}       # the write-ahead log counts, in segments of 128 MB
 last: [main]       # or it would alert on services that the run has not installed yet
+units: [prometheus.service]
+connect:
+  ports: [web]
+  user: admin
+  secret: web
+  example: [curl, --cacert, "{ca}", --user, "{user}", "https://{host}:{port}/api/v1/alerts"]
 verbs: [main, verify]

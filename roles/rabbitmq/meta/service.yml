@@ -44,5 +44,10 @@ types:
   rabbitmq_backup_keep: {type: map, keys: [last, yearly], values: {type: count, allow: [unlimited, -1]}}
   rabbitmq_disk_free: {type: size, unit: B, min: 1MB}
   rabbitmq_rotation_drain: {type: duration, unit: s}
+units: [rabbitmq-server.service]
+connect:
+  ports: [client, management]
+  users: rabbitmq_users
+  settings: {vhosts: rabbitmq_vhosts}
 verbs: [main, verify, backup, restore, rotate, upgrade, remove]
 title: RabbitMQ

@@ -41,4 +41,10 @@ types:
   redis_guard_lag: {type: size, unit: B}
   redis_rotation_drain: {type: duration, unit: s}
   redis_backup_keep: {type: map, keys: [last, yearly], values: {type: count, allow: [unlimited, -1]}}
+units: [redis-server.service, redis-sentinel.service]
+connect:
+  ports: [server, sentinel]
+  users: redis_users
+  settings: {topology: redis_topology, sentinel_master: redis_cluster_name}
+  example: [redis-cli, --tls, --cacert, "{ca}", -h, "{host}", -p, "{port}", --user, "{user}", --askpass]
 verbs: [main, verify, backup, restore, rotate, upgrade, remove]

@@ -75,3 +75,30 @@ def test_a_removal_passes_over_clusters_without_the_host(tmp_path: Path) -> None
 
 def test_a_rotation_goes_through_all_services() -> None:
     assert services_plays.text("rotate", CATALOGUE, ["redis"]) == services_plays.text("rotate", CATALOGUE)
+
+
+@pytest.mark.parametrize(
+    ("verb", "value", "tags"),
+    [
+        ("restore", "redis", [["redis"]]),
+        ("backup", " redis, etcd", [["etcd"], ["redis"]]),
+        ("upgrade", ["kubernetes"], [["kubernetes"], ["kubernetes"]]),
+    ],
+)
+def test_the_variable_selects_plays_that_need_no_tag(verb, value, tags):
+    text = services_plays.text(verb, CATALOGUE, ["all"], chosen=services_plays.selected(value, CATALOGUE, verb))
+    assert [play["tags"] for play in yaml.safe_load(text)] == tags
+
+
+@pytest.mark.parametrize(("verb", "value"), [("restore", "all"), ("restore", "nginx"), ("main", "postgres")])
+def test_the_variable_names_services_that_have_the_operation(verb, value):
+    with pytest.raises(CatalogueError, match="site_service"):
+        services_plays.selected(value, CATALOGUE, verb)
+
+
+@pytest.mark.parametrize("value", [None, "", " , "])
+def test_an_empty_variable_restores_nothing(value):
+    text = services_plays.text(
+        "restore", CATALOGUE, ["all"], chosen=services_plays.selected(value, CATALOGUE, "restore")
+    )
+    assert all("never" in play["tags"] for play in yaml.safe_load(text))

@@ -1,0 +1,108 @@
+# Copyright: (c) 2026, Holdfast contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""`switchover`, `restart` and `reboot` lose no acknowledged write, and never stop an indispensable member."""
+
+from __future__ import annotations
+
+import json
+
+import pytest
+
+from tests.chaos import services
+from tests.lab.running import ROOT
+from tests.operating import Holdfast, losing_nothing
+
+DATA = ["data-a1", "data-b1", "data-c1"]
+CLIENT = "--http.config.file=/etc/holdfast/alertmanager/client.yml --alertmanager.url=https://$(hostname -f):9093"
+SILENCES = f"amtool {CLIENT} silence query -o simple"
+ALLOCATION = "/_cluster/settings?flat_settings=true"
+
+
+def report(capsys: pytest.CaptureFixture[str], lines: list[str]) -> None:
+    with capsys.disabled():
+        print("", *lines, sep="\n")
+
+
+def test_a_switchover_moves_the_leader_to_the_named_member(
+    holdfast: Holdfast, capsys: pytest.CaptureFixture[str]
+) -> None:
+    before = holdfast.services()
+    targets = {name: max(set(DATA) - {before[name]["leader"]}) for name in ("etcd", "postgresql", "redis")}
+    with losing_nothing(holdfast.lab, ["postgresql", "redis"]) as lines:
+        for name, target in targets.items():
+            assert f"{target} is now the leader" in holdfast("switchover", name, "--to", target, "--yes")
+    report(capsys, lines)
+    after = holdfast.services()
+    assert {name: after[name]["leader"] for name in targets} == targets
+    assert services.load("redis", holdfast.lab).cli(targets["redis"], "config get replica-priority").split()[1] == "100"
+    assert "already the leader" in holdfast("switchover", "redis", "--to", targets["redis"], "--yes")
+    assert "rabbitmq has no leader to move" in holdfast("switchover", "rabbitmq", "--yes", code=2)
+
+
+def test_a_restart_takes_the_leader_last(holdfast: Holdfast, capsys: pytest.CaptureFixture[str]) -> None:
+    def started() -> dict[str, int]:
+        show = "systemctl show patroni --value -p ExecMainStartTimestampMonotonic"
+        return {host: int(holdfast.lab.run(host, show)) for host in DATA}
+
+    leader, before = holdfast.services()["postgresql"]["leader"], started()
+    with losing_nothing(holdfast.lab, ["postgresql"]) as lines:
+        holdfast("restart", "postgresql", "--yes")
+    report(capsys, lines)
+    after = started()
+    assert min(after.values()) > max(before.values())
+    assert max(after, key=after.__getitem__) == leader
+    assert holdfast.services()["postgresql"]["leader"] != leader
+
+
+def test_a_reboot_is_refused_while_a_service_has_no_redundancy(holdfast: Holdfast) -> None:
+    boots = holdfast.boots()
+    holdfast("reboot", "--all", code=77)
+    assert "No host needs a reboot" in holdfast("reboot", "--needed", "--yes")
+    holdfast.lab.run("backup-a1", "systemctl stop holdfast-backup-store")
+    try:
+        assert "backup_store is not serving on backup-a1" in holdfast("reboot", "--host", "backup-b1", "--yes", code=2)
+        # The plan cannot see a host outside the limit; the check before the turn does.
+        refused = holdfast("reboot", "--all", "--limit", "backup-b1", "--yes", code=2)
+        assert "backup_store is not serving on backup-a1" in refused
+    finally:
+        holdfast.lab.run("backup-a1", "systemctl start holdfast-backup-store")
+    # Every member serves, and only PostgreSQL's guard knows that there would be no failover.
+    holdfast.lab.run("data-a1", "patronictl -c /etc/patroni/config.yml pause --wait", timeout=120)
+    try:
+        assert "postgresql: Patroni is paused" in holdfast("reboot", "--host", "data-c1", "--yes", code=2)
+    finally:
+        holdfast.lab.run("data-a1", "patronictl -c /etc/patroni/config.yml resume --wait", timeout=120)
+    assert holdfast.boots() == boots
+
+
+def test_an_interrupted_rolling_reboot_resumes_and_loses_no_write(
+    holdfast: Holdfast, capsys: pytest.CaptureFixture[str]
+) -> None:
+    lab, before = holdfast.lab, holdfast.boots()
+    hosts = sorted(before.keys() - {"app-c1"})  # the writers run there
+    selection = ("--extra-vars", json.dumps({"reboot_host": hosts}))
+    with losing_nothing(lab, ["postgresql", "redis", "rabbitmq", "consul", "elasticsearch"]) as lines:
+        lab.killed(
+            ROOT / "playbooks/reboot.yml",
+            *selection,
+            when=lambda _: any(count > before[host] for host, count in holdfast.boots().items() if host in DATA),
+        )
+        (interrupted,) = [host for host in DATA if holdfast.boots()[host] > before[host]]
+        lab.start(interrupted)
+        assert interrupted in holdfast.lab.run("backup-a1", SILENCES)
+        resumed = holdfast("reboot", *(f"--host={host}" for host in hosts), "--yes")
+    report(capsys, lines)
+    assert "Resuming the operation" in resumed
+    assert holdfast.boots() == {host: count + (host in hosts) for host, count in before.items()}
+    assert "allocation.enable" not in str(services.load("elasticsearch", lab).api("data-a1", ALLOCATION))
+    assert "reboot" not in holdfast.lab.run("backup-a1", SILENCES)
+
+
+def test_only_the_hosts_that_need_it_are_rebooted(holdfast: Holdfast) -> None:
+    before = holdfast.boots()
+    holdfast.lab.run("app-c1", "touch /run/reboot-required")
+    assert holdfast.json("status", "--query", "hosts[?reboot_needed].name") == ["app-c1"]
+    assert "Downtime: app-c1 is the only member of consul_agent" in holdfast("reboot", "--needed", "--yes")
+    assert holdfast.boots() == {**before, "app-c1": before["app-c1"] + 1}
+    holdfast.await_healthy()

@@ -1,0 +1,12 @@
+---
+# The site `full`, operated with the `holdfast` command: status, switchover, restart, and a rolling reboot under writes.
+scenario:
+  name: operations
+  test_sequence: [create, prepare, converge, side_effect, verify, destroy]
+ansible:
+  executor:
+    args:
+      ansible_playbook:
+        - --inventory=${MOLECULE_PROJECT_DIRECTORY}/inventories/full
+  env:
+    HOLDFAST_SITE: full

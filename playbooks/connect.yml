@@ -1,0 +1,23 @@
+---
+# Read-only, and contacts no host: the settings with which a client connects to a service. docs/operations/status.md
+#   site_service: the service    connect_user: whose login    connect_show_password=true: include the password, in this run's output too
+#   site_result_file: write the result there as JSON, and print nothing
+- name: Connection settings
+  hosts: "{{ groups['base'] | default(groups['all'], true) }}"      # other inventories of the run may bring others
+  strategy: linear
+  gather_facts: false
+  tags: [always]
+  tasks:
+    - name: Look up the connection settings
+      holdfast.platform.connection_settings:
+        service: "{{ site_service | default([], true) }}"
+        user: "{{ connect_user | default('') }}"
+        show_password: "{{ connect_show_password | default(false, true) }}"
+      run_once: true
+      register: connect_found
+
+    - name: Show the connection settings
+      ansible.builtin.debug:
+        msg: "{{ connect_found.lines }}"
+      when: connect_found.lines | length > 0
+      run_once: true

@@ -1,0 +1,33 @@
+# Copyright: (c) 2026, Holdfast contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The status of this host's Consul server."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from typing import Any
+from urllib.parse import urlsplit
+
+from ansible_collections.holdfast.platform.plugins.module_utils._consul import cluster
+from ansible_collections.holdfast.platform.plugins.module_utils._status.report import Report, down
+
+
+def report(guard: Mapping[str, Any], _service: str) -> Report:
+    """Ask the server for its leader, and the leader for autopilot's view of the others. Raises Failed."""
+    access, url = cluster.Access(guard["access"]["ca"], [guard["access"]["password"]]), guard["members"][guard["name"]]
+    answer = cluster.ask(url, access)
+    if isinstance(answer, str):
+        return down(answer)
+    if not answer.leader:
+        return Report(serving=False, problems=["no leader"], leader=False)
+    if answer.leader.rpartition(":")[0] != urlsplit(url).hostname:
+        return Report(role="follower", leader=False)
+    with access.client([url]) as client:
+        servers = [cluster.Server.of(one) for one in client.health().get("Servers") or ()]
+    newest = max((server.index for server in servers), default=0)
+    lags = {server.name: newest - server.index for server in servers if server.alive and not server.leader}
+    return Report(role="leader", leader=True, lags=lags, lag_unit="entries")
+
+
+STATUS = {"consul": report}

@@ -1,0 +1,52 @@
+# Copyright: (c) 2026, Holdfast contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""What one backup repository holds, for `backup list`."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from concurrent.futures import ThreadPoolExecutor
+from dataclasses import dataclass
+from pathlib import Path
+
+from ansible_collections.holdfast.platform.plugins.module_utils._copies import restic
+
+
+@dataclass(frozen=True)
+class Backup:
+    """One backup. time: seconds since 1970."""
+
+    id: str
+    time: float
+    note: str = ""
+
+
+@dataclass(frozen=True)
+class Repository:
+    """One repository of one cluster. window: between which times any point can be restored, where WAL is archived."""
+
+    name: str
+    cluster: str = ""
+    backups: Sequence[Backup] = ()
+    error: str = ""
+    window: tuple[float, float] | None = None
+
+
+def of_restic(service: str) -> list[Repository]:
+    """List the repositories that a service has on this host. Raises BackupError."""
+    path = Path("/etc/holdfast/backup", service, "settings.json")
+    if not path.exists():
+        return []
+    settings = restic.load(str(path))
+
+    def read(name: str) -> Repository:
+        try:
+            return Repository(
+                name, settings.cluster, [Backup(one.id[:8], one.time) for one in restic.copies(settings, name)]
+            )
+        except restic.BackupError as error:
+            return Repository(name, settings.cluster, error=str(error))
+
+    with ThreadPoolExecutor() as pool:
+        return list(pool.map(read, settings.repositories))

@@ -1,0 +1,38 @@
+# Copyright: (c) 2026, Holdfast contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The snapshots of Elasticsearch, for `backup list`."""
+
+from __future__ import annotations
+
+import json
+from pathlib import Path
+
+from ansible_collections.holdfast.platform.plugins.module_utils._copies.repository import Backup, Repository
+from ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch import catalog, snapshots
+from ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch.client import Client
+
+SETTINGS = Path("/etc/holdfast/elasticsearch/copies.json")
+
+
+def repositories(_service: str) -> list[Repository]:
+    """List the repositories with the settings of the backup timer. Raises Failed."""
+    if not SETTINGS.exists():
+        return []
+    given = json.loads(SETTINGS.read_text(encoding="utf-8"))
+    client = Client(**given["access"])
+    current = snapshots.identity(client)
+    found = []
+    for name in given["repositories"]:
+        held, errors = catalog.load(client, [name])
+        backups = [
+            Backup(
+                one.copy.id, one.copy.time, "" if one.cluster == current else f"of the previous cluster {one.cluster}"
+            )
+            for one in held
+        ]
+        found.append(Repository(name, backups=backups, error="; ".join(errors)))
+    return found
+
+
+LISTINGS = {"elasticsearch": repositories}

@@ -1,0 +1,29 @@
+# Copyright: (c) 2026, Holdfast contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The status of this host's etcd member."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from typing import Any
+
+from ansible_collections.holdfast.platform.plugins.module_utils._etcd.client import connected
+from ansible_collections.holdfast.platform.plugins.module_utils._status.report import Report
+
+
+def report(guard: Mapping[str, Any], _service: str) -> Report:
+    """Ask the member for its Raft state. Raises Failed."""
+    status = connected(guard["access"], [guard["members"][guard["name"]]]).status()
+    leads = status.leader == status.id
+    return Report(
+        serving=status.leader != "0",
+        problems=["no leader"] if status.leader == "0" else list(status.errors),
+        role="leader" if leads else "learner" if status.learner else "follower",
+        leader=leads,
+        position=status.raft_index,
+        lag_unit="entries",
+    )
+
+
+STATUS = {"etcd": report}

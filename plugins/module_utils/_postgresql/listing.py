@@ -1,0 +1,91 @@
+# Copyright: (c) 2026, Holdfast contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The backups of PostgreSQL and the window for point-in-time recovery. It needs no running server."""
+
+from __future__ import annotations
+
+import json
+import re
+from collections.abc import Mapping, Sequence
+from concurrent.futures import ThreadPoolExecutor
+from pathlib import Path
+
+from ansible_collections.holdfast.platform.plugins.module_utils._copies.repository import Backup, Repository
+from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed, run
+from ansible_collections.holdfast.platform.plugins.module_utils._postgresql import pgbackrest_choice as choice
+from ansible_collections.holdfast.platform.plugins.module_utils._postgresql import recovery
+
+SETTINGS = Path("/etc/holdfast/postgresql/backup.json")
+SEGMENT = re.compile(r"/([0-9A-F]{24})-")
+SEGMENT_BYTES = 16 * 1024 * 1024
+
+
+def window(
+    backups: Sequence[choice.Backup], lineage: choice.Lineage, archived: Mapping[str, float]
+) -> tuple[float, float] | None:
+    """Return from when to when any point can be restored; None when no backup has unbroken WAL behind it.
+
+    archived: the time at which each WAL segment was archived, by its name. Retention keeps weekly backups without the
+    WAL between them, so the window starts at the first backup after the last gap.
+    """
+    times: dict[int, float] = {}
+    for name, when in archived.items():
+        timeline, number = int(name[:8], 16), int(name[8:16], 16) << 8 | int(name[16:], 16)
+        if timeline == lineage.timeline or number * SEGMENT_BYTES < lineage.left.get(timeline, 0):
+            times[number] = max(when, times.get(number, 0))
+    first = last = max(times, default=-1)
+    while first - 1 in times:
+        first -= 1
+    starts = [
+        one.stop
+        for one in backups
+        if lineage.holds(one) and not one.damaged and first <= (one.end - 1) // SEGMENT_BYTES <= last
+    ]
+    return (min(starts), max(times[last], *starts)) if starts else None
+
+
+def _archived(place: recovery.Place, archives: Sequence[str]) -> dict[str, float]:
+    found = {}
+    for archive in archives:
+        argv = place.pgbackrest("--output=json", "--recurse", "repo-ls", f"archive/{place.stanza}/{archive}")
+        for path, entry in json.loads(run(argv, timeout=120).out).items():
+            if segment := SEGMENT.search(path):
+                found[segment[1]] = float(entry["time"])
+    return found
+
+
+def _read(stanza: str, store: str) -> Repository:
+    place = recovery.Place("", "", "", stanza, config=f"/etc/pgbackrest/stores/{store}.conf")
+    try:
+        stock = recovery.information(place, choice.Target())
+        (held,) = stock.repositories
+        if held.problem or not stock.backups:
+            return Repository(store, stanza, error=held.problem)
+        system = max(stock.backups, key=lambda one: one.stop).system
+        own = [one for one in stock.backups if one.system == system]
+        lineage = stock.lineages.get(system, choice.Lineage(1))
+        span = window(own, lineage, _archived(place, held.archives.get(system, ())))
+    except Failed as error:
+        return Repository(store, stanza, error=str(error))
+
+    def note(one: choice.Backup) -> str:
+        if one.system != system:
+            return f"of the previous cluster {one.system}"
+        return (
+            "damaged pages" if one.damaged else "" if stock.holds(one) else f"on the abandoned timeline {one.timeline}"
+        )
+
+    return Repository(store, stanza, [Backup(one.label, one.stop, note(one)) for one in stock.backups], window=span)
+
+
+def repositories(_service: str) -> list[Repository]:
+    """List each repository by itself, so that one which is down delays no other."""
+    if not SETTINGS.exists():
+        return []
+    given = json.loads(SETTINGS.read_text(encoding="utf-8"))
+    with ThreadPoolExecutor() as pool:
+        return list(pool.map(lambda store: _read(given["stanza"], store), given["stores"]))
+
+
+LISTINGS = {"postgresql": repositories}

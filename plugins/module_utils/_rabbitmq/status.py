@@ -1,0 +1,23 @@
+# Copyright: (c) 2026, Holdfast contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The status of this host's RabbitMQ node. Each queue has a leader of its own, and the cluster has none."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from typing import Any
+
+from ansible_collections.holdfast.platform.plugins.module_utils._rabbitmq.client import Client
+from ansible_collections.holdfast.platform.plugins.module_utils._status.report import Report
+
+
+def report(guard: Mapping[str, Any], _service: str) -> Report:
+    """Run a local health check; a list of nodes would wait for those that are down. Raises Failed."""
+    access = guard["access"]
+    client = Client(guard["members"], access["ca"], access["user"], access["password"])
+    alarm = client.objection(guard["name"], "local-alarms")
+    return Report(problems=[alarm] if alarm else [])
+
+
+STATUS = {"rabbitmq": report}

@@ -1,0 +1,48 @@
+# Copyright: (c) 2026, Holdfast contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The status of this host's Redis server."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from typing import Any
+
+from ansible_collections.holdfast.platform.plugins.module_utils._redis import cluster
+from ansible_collections.holdfast.platform.plugins.module_utils._redis.client import info
+from ansible_collections.holdfast.platform.plugins.module_utils._status.report import Report, down
+
+
+def judge(facts: Mapping[str, str], members: Mapping[str, str], *, sharded: bool) -> Report:
+    """Judge the output of INFO, and for shards of CLUSTER INFO. members: `host:port` by name."""
+    leads = facts.get("role") == "master"
+    fatal = {
+        "the cluster state is `fail`": sharded and facts.get("cluster_state") != "ok",
+        "the primary refuses writes: no replica is in sync": leads and facts.get("min_slaves_good_slaves") == "0",
+    }
+    problems = [reason for reason, holds in fatal.items() if holds]
+    serving = not problems
+    if not leads and facts.get("master_link_status") != "up":
+        problems.append("the link to the primary is down")
+    names, lags = {address: name for name, address in members.items()}, {}
+    for number in range(int(facts.get("connected_slaves", 0))):
+        replica = dict(part.split("=", 1) for part in facts.get(f"slave{number}", "").split(",") if "=" in part)
+        if name := names.get(cluster.join(replica.get("ip", ""), replica.get("port"))):
+            lags[name] = max(0, int(facts["master_repl_offset"]) - int(replica["offset"]))
+    return Report(serving, problems, "primary" if leads else "replica", leads, sharded, lags=lags, lag_unit="bytes")
+
+
+def report(guard: Mapping[str, Any], _service: str) -> Report:
+    """Ask the server. Raises Failed."""
+    access = cluster.Access(guard["access"]["ca"], guard["access"]["user"], [guard["access"]["password"]])
+    sharded = guard["kind"] == "redis_shards"
+    with access.client(guard["members"][guard["name"]]) as client:
+        facts = info(client.call("INFO"))
+        if facts.get("loading", "0") != "0":
+            return down("loading its data")
+        if sharded:
+            facts.update(info(client.call("CLUSTER", "INFO")))
+    return judge(facts, guard["members"], sharded=sharded)
+
+
+STATUS = {"redis": report, "redis_shards": report}

@@ -1,0 +1,89 @@
+# Copyright: (c) 2026, Holdfast contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""A planned change of a cluster's leader, under its lock."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from contextlib import AbstractContextManager, nullcontext
+from typing import Protocol, runtime_checkable
+
+from ansible_collections.holdfast.platform.plugins.module_utils._cluster import guard
+from ansible_collections.holdfast.platform.plugins.module_utils._cluster.lock import Lock
+from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
+from ansible_collections.holdfast.platform.plugins.module_utils._host.wait import REAL, Clock, until
+
+
+@runtime_checkable
+class Electing(Protocol):
+    """An adapter whose cluster elects the new leader itself, and can only be given a preference."""
+
+    def preferring(self, name: str) -> AbstractContextManager[None]:
+        """Make the member the first choice for the time of the context."""
+
+
+@runtime_checkable
+class Sharded(Protocol):
+    """The state of a cluster with one leader per shard."""
+
+    def leader_of(self, name: str) -> str:
+        """Name the leader of the member's shard; empty when there is none."""
+
+
+def choose(state: guard.State, members: Sequence[str], target: str) -> tuple[str, str]:
+    """Return the current leader and the next one; both are target when it leads already. Raises Failed.
+
+    Other members may be down: a switchover stops no member, and may be the way off a failing host.
+    """
+    leaders = [name for name in members if state.leads(name)]
+    if target in leaders:
+        return target, target
+    if isinstance(state, Sharded):
+        if not target:
+            raise Failed("each shard has its own primary, so name the replica to promote (--to, switchover_to)")
+        leaders = [name for name in leaders if name == state.leader_of(target)]
+    if len(leaders) != 1:
+        raise Failed(f"the cluster has {len(leaders) or 'no'} leaders")
+    (leader,) = leaders
+    if not (successor := state.successor(leader)):
+        raise Failed(f"no member can take over from {leader}, or this version cannot transfer its leadership")
+    if reasons := state.missing(target or successor, state):
+        raise Failed(f"{target or successor} cannot become the leader: {'; '.join(reasons)}")
+    return leader, target or successor
+
+
+def perform(
+    adapter: guard.Adapter, lock: Lock, members: Sequence[str], target: str, clock: Clock = REAL
+) -> tuple[str, str]:
+    """Move the leadership, and wait until the old leader is in sync. Returns the old and the new leader.
+
+    Raises Failed.
+    """
+    with lock:
+        lock.announce()
+        if holder := until(lambda: str(lock.take() or ""), lock.patience, 1, clock):
+            raise Failed(f"another controller is at work: {holder}")
+        state = adapter.load()
+        old, new = choose(state, members, target)
+        if old == new:
+            return old, new
+        with adapter.preferring(new) if target and isinstance(adapter, Electing) else nullcontext():
+            adapter.hand_over(old, new)
+
+        def leaders() -> list[str]:
+            now = adapter.load()
+            return [name for name in members if now.leads(name) and (name == old or not state.leads(name))]
+
+        def pending() -> str:
+            return (
+                "" if leaders() not in ([], [old]) else f"{new} is not the leader {guard.HAND_OVER} s after the request"
+            )
+
+        if reason := until(pending, guard.HAND_OVER, 0.5, clock):
+            raise Failed(reason)
+        guard.settle(adapter, old, state, guard.HAND_OVER, clock)
+        elected = ", ".join(leaders())
+    if target and elected != target:
+        raise Failed(f"the cluster elected {elected or 'no member'} instead of {target}")
+    return old, elected

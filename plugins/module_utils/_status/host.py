@@ -1,0 +1,77 @@
+# Copyright: (c) 2026, Holdfast contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Backups, certificates and the need for a reboot, from this host's own files."""
+
+from __future__ import annotations
+
+import os
+import re
+from collections.abc import Iterable
+from contextlib import suppress
+from pathlib import Path
+from typing import Any
+
+from ansible_collections.holdfast.platform.plugins.module_utils._certificate import ends
+
+_SAMPLE = re.compile(r"^holdfast_backup_(\w+)\{(.*)\} ([\d.]+)$", re.MULTILINE)
+
+
+def parse_backups(text: str) -> list[dict[str, Any]]:
+    """Read backup metrics: per service and repository the last success and last failure (epoch, or None)."""
+    samples: dict[tuple[str, str], dict[str, float]] = {}
+    for name, pairs, value in _SAMPLE.findall(text):
+        labels = dict(re.findall(r'(\w+)="([^"]*)"', pairs))
+        if repository := labels.get("repository") or labels.get("store"):
+            samples.setdefault((labels.get("service", ""), repository), {})[name] = float(value)
+    return [
+        {
+            "service": service,
+            "repository": repository,
+            "succeeded": one.get("finished_timestamp_seconds", one.get("time_seconds") if one.get("success") else None),
+            "ok": bool(one.get("success")),
+            "interval": one.get("interval_seconds"),
+        }
+        for (service, repository), one in samples.items()
+    ]
+
+
+def backups(state: Path = Path("/var/lib/holdfast")) -> list[dict[str, Any]]:
+    """Return the last backup attempts that ran on this host, each with the time at which it was recorded."""
+    found = []
+    for path in sorted(state.glob("*backup/metrics/*.prom")):
+        with suppress(OSError):
+            recorded = path.stat().st_mtime
+            found += [{**one, "recorded": recorded} for one in parse_backups(path.read_text(encoding="utf-8"))]
+    return found
+
+
+def certificates(services: Iterable[str], pki: Path = Path("/etc/holdfast/pki")) -> dict[str, float]:
+    """Return when each service's first certificate expires (epoch); 0 for a certificate that cannot be read."""
+    found: dict[str, float] = {}
+    for service in services:
+        for path in (pki / service).glob("*.crt"):
+            if path.name != "ca.crt":
+                try:
+                    expires = ends.end(path)
+                except (ValueError, OSError):
+                    expires = 0
+                found[service] = min(expires, found.get(service, expires))
+    return found
+
+
+def reboot_reason(root: Path = Path("/"), running: str = os.uname().release) -> str:
+    """Return why the host needs a reboot; empty when it does not.
+
+    Debian writes `reboot-required` only where unattended-upgrades is installed, so the kernels are checked as well. A
+    kernel that was already there at boot was passed over on purpose, and another reboot would not select it.
+    """
+    if (root / "run/reboot-required").exists():
+        listed = root / "run/reboot-required.pkgs"
+        packages = sorted(set(listed.read_text(encoding="utf-8").split())) if listed.is_file() else []
+        return f"updated: {', '.join(packages)}" if packages else "/run/reboot-required exists"
+    booted = re.search(r"^btime (\d+)$", (root / "proc/stat").read_text(encoding="utf-8"), re.MULTILINE)
+    for kernel in sorted((root / "boot").glob("vmlinuz-*"), reverse=True):
+        if booted and kernel.exists() and kernel.stat().st_ctime > int(booted[1]):
+            return f"kernel {kernel.name.removeprefix('vmlinuz-')} was installed after {running} booted"
+    return ""

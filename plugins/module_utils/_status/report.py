@@ -1,0 +1,34 @@
+# Copyright: (c) 2026, Holdfast contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""What one member reports about itself."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, field
+from typing import Any
+
+
+@dataclass(frozen=True)
+class Report:
+    """One member's own view.
+
+    role: in the product's own term. leader: None where the service has no leader. sharded: several leaders are normal.
+    position: in the replication log. lags: of other members by name, as their leader sees them. Both count `lag_unit`.
+    """
+
+    serving: bool = True
+    problems: Sequence[str] = ()
+    role: str = ""
+    leader: bool | None = None
+    sharded: bool = False
+    position: int | None = None
+    lags: Mapping[str, int] = field(default_factory=dict)
+    lag_unit: str = ""
+    alerts: Sequence[Mapping[str, Any]] | None = None
+
+
+def down(reason: object) -> Report:
+    """Return the report of a member that does not serve."""
+    return Report(serving=False, problems=[str(reason)])

@@ -1,0 +1,116 @@
+#!/usr/bin/python
+# Copyright: (c) 2026, Holdfast contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+from __future__ import annotations
+
+DOCUMENTATION = r"""
+module: rollout
+short_description: One host's steps in a rolling reboot, a rolling restart or a switchover
+version_added: 0.2.0
+author:
+  - Holdfast founders (@holdfast)
+description:
+  - V(enqueue) notes in the host's journal that its turn is to come, and V(finish) removes the note.
+  - V(check) waits until every cluster could spare its member on this host. It takes no lock.
+  - V(reboot) takes the locks of all clusters of the host, asks their guards, moves the leaders away, reboots the host
+    and waits until it has booted.
+  - V(restart) restarts the units of one service under its guard. V(switchover) moves its leader.
+  - V(recover) waits until all members serve and are in sync again.
+  - V(abort) undoes what was prepared for a reboot. It is delegated to another member.
+attributes:
+  check_mode:
+    support: none
+    description: The playbooks stop after the plan in check mode.
+  diff_mode:
+    support: none
+    description: It has no diff.
+options:
+  step:
+    description: What to do.
+    type: str
+    choices: [enqueue, check, reboot, restart, switchover, recover, abort, finish]
+    required: true
+  name:
+    description: The operation's name in the host's journal, from the plan.
+    type: str
+    default: ""
+  services:
+    description: The services concerned. By default all of the host.
+    type: list
+    elements: str
+    default: []
+  entry:
+    description: What V(enqueue) notes, from the plan.
+    type: dict
+    default: {}
+  peers:
+    description: For V(check), the other members of each service that has no guard.
+    type: dict
+    default: {}
+  survey:
+    description: For V(check), the RV(holdfast.platform.status#module:host) of each of the O(peers).
+    type: dict
+    default: {}
+  healthy:
+    description: The services that had no problem before, and may have none afterwards. The others only have to serve.
+    type: list
+    elements: str
+    default: []
+  target:
+    description: The new leader of a V(switchover). By default the best candidate.
+    type: str
+    default: ""
+  timeout:
+    description: Seconds for each wait.
+    type: int
+    default: 600
+"""
+
+EXAMPLES = r"""
+- name: Reboot the host
+  holdfast.platform.rollout:
+    step: reboot
+    name: reboot
+
+- name: Wait until the members have recovered
+  holdfast.platform.rollout:
+    step: recover
+    name: reboot
+"""
+
+RETURN = r"""
+leaders:
+  description: The new leader of each service whose leader was moved.
+  type: dict
+  returned: with V(reboot), V(restart) and V(switchover)
+"""
+
+from ansible.module_utils.basic import AnsibleModule
+
+from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
+from ansible_collections.holdfast.platform.plugins.module_utils._rollout import steps
+from ansible_collections.holdfast.platform.plugins.module_utils._status import members
+
+
+def main() -> None:
+    module = AnsibleModule(
+        argument_spec={
+            "step": {"type": "str", "choices": list(steps.STEPS), "required": True},
+            "name": {"type": "str", "default": ""},
+            "members": members.OPTION,
+            "entry": {"type": "dict", "default": {}},
+            "healthy": {"type": "list", "elements": "str", "default": []},
+            "target": {"type": "str", "default": ""},
+            "timeout": {"type": "int", "default": 600},
+        },
+    )
+    try:
+        module.exit_json(**{"changed": False, **steps.STEPS[module.params["step"]](module.params)})
+    except (Failed, OSError) as error:
+        module.fail_json(msg=str(error))
+
+
+if __name__ == "__main__":
+    main()

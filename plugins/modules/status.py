@@ -1,0 +1,126 @@
+#!/usr/bin/python
+# Copyright: (c) 2026, Holdfast contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+from __future__ import annotations
+
+DOCUMENTATION = r"""
+module: status
+short_description: Report whether each service of a site is healthy, degraded or down
+version_added: 0.2.0
+author:
+  - Holdfast founders (@holdfast)
+description:
+  - With O(operation=collect) a host reports on its own members, backups and certificates. It queries no other host. A
+    host that does not respond is reported as such, and does not fail the task.
+  - With O(operation=report) the controller adds the reports up. The result also goes to the file that the variable
+    C(site_result_file) names.
+  - With O(operation=triage) the controller names the services whose verification would wait for unreachable hosts.
+attributes:
+  check_mode:
+    support: full
+    description: It only reads.
+  diff_mode:
+    support: none
+    description: It has no diff.
+options:
+  operation:
+    description: What to do.
+    type: str
+    choices: [collect, triage, report]
+    default: collect
+  services:
+    description: Only these services. By default all, or those that C(--tags) names.
+    type: list
+    elements: str
+    default: []
+  timeout:
+    description:
+      - Seconds until a host counts as unreachable. One whose SSH port accepts connections gets 30 more. Each member
+        has to respond within half of the timeout.
+    type: int
+    default: 6
+  survey:
+    description: The RV(host) of each host, by name.
+    type: dict
+    default: {}
+  width:
+    description: Columns of the text.
+    type: int
+    default: 80
+  failures:
+    description: The services whose verification failed, by host.
+    type: dict
+    default: {}
+  skipped:
+    description: The services that were not verified.
+    type: list
+    elements: str
+    default: []
+"""
+
+EXAMPLES = r"""
+- name: Collect the status of the host
+  holdfast.platform.status:
+  register: collected
+
+- name: Summarize the status of the site
+  holdfast.platform.status:
+    operation: report
+    survey: "{{ dict(ansible_play_hosts | zip(ansible_play_hosts | map('extract', hostvars, ['collected', 'host']))) }}"
+  run_once: true
+"""
+
+RETURN = r"""
+host:
+  description: The report of one host.
+  type: dict
+  returned: with O(operation=collect)
+status:
+  description: The status of the site, as C(holdfast status --json) prints it.
+  type: dict
+  returned: with O(operation=report)
+lines:
+  description: The status as text. Empty when it was written to a file.
+  type: list
+  elements: str
+  returned: with O(operation=report)
+skipped_services:
+  description: The services that are not to be verified.
+  type: list
+  elements: str
+  returned: with O(operation=triage)
+"""
+
+from dataclasses import asdict
+
+from ansible.module_utils.basic import AnsibleModule
+
+from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
+from ansible_collections.holdfast.platform.plugins.module_utils._rollout import journal
+from ansible_collections.holdfast.platform.plugins.module_utils._status import host, members
+
+
+def main() -> None:
+    module = AnsibleModule(
+        argument_spec={"members": members.OPTION, "timeout": {"type": "int", "default": 3}},
+        supports_check_mode=True,
+    )
+    given = module.params
+    try:
+        reports = members.check(given["members"], given["timeout"])
+    except Failed as error:
+        module.fail_json(msg=str(error))
+    module.exit_json(
+        changed=False,
+        members={service: asdict(report) for service, report in reports.items()},
+        backups=host.backups(),
+        certificates=host.certificates(reports),
+        reboot=host.reboot_reason(),
+        journal=journal.read(),
+    )
+
+
+if __name__ == "__main__":
+    main()

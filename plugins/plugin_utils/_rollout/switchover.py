@@ -1,0 +1,48 @@
+# Copyright: (c) 2026, Holdfast contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Where a switchover runs, and why it would not. Pure."""
+
+from __future__ import annotations
+
+from typing import Any
+
+from ansible_collections.holdfast.platform.plugins.plugin_utils._rollout.plan import SERVING, Refused, Site
+from ansible_collections.holdfast.platform.plugins.plugin_utils._services.catalogue import Service
+from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems import nearest
+from ansible_collections.holdfast.platform.plugins.plugin_utils._status.summary import member_state
+
+
+def plan(service: Service, target: str, site: Site) -> dict[str, Any]:
+    """Return `hosts` (the leader, or none when there is nothing to do), `role` and `lines`. Raises Refused.
+
+    role: of a service that has its own tasks for a switchover; empty where its guard does it.
+    """
+    members = site.carriers[service.name]
+    if target and target not in members:
+        raise Refused(f"{target} is not a member of {service.name}; {nearest(target, members)}")
+    reports = {
+        host: one["members"][service.name] for host, one in site.survey.items() if service.name in one["members"]
+    }
+    if reports and all(one["serving"] and one["leader"] is None for one in reports.values()):
+        raise Refused(f"{service.name} has no leader to move")
+    own = "switchover" in service.verbs
+    if not own and service.leader:
+        raise Refused(f"{service.name} has no tasks/switchover.yml, or its descriptor does not list it under `verbs`")
+    leaders = sorted(host for host, one in reports.items() if one["leader"])
+    if not leaders:
+        raise Refused(f"no reachable member of {service.name} in this run is the leader")
+    if target in leaders:
+        return {"hosts": [], "lines": [f"{target} is already the leader of {service.name}."]}
+    if target in site.survey and member_state(site.survey[target], service.name) not in SERVING:
+        raise Refused(f"{service.name} is not serving on {target}")
+    source = f" from {leaders[0]}" if len(leaders) == 1 else ""
+    return {
+        "hosts": leaders[:1],
+        "service": service.name,
+        "role": service.role if own else "",
+        "lines": [
+            f"Move the leadership of {service.name}{source} to {target or 'the best candidate'}.",
+            "Writes pause briefly, and clients of the old leader have to reconnect.",
+        ],
+    }

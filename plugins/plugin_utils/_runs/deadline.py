@@ -1,0 +1,49 @@
+# Copyright: (c) 2026, Holdfast contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Stop waiting for a host. Over an open SSH connection to a dead one, a call hangs until the keepalives run out."""
+
+from __future__ import annotations
+
+import signal
+import socket
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager
+from typing import Any
+
+#: Seconds for a TCP connection to the SSH port: enough for one lost SYN.
+PROBE = 1.5
+#: Further seconds for a host that is alive.
+EXTRA = 30
+
+
+class Expired(BaseException):
+    """The host did not respond in time. No `Exception`, which the SSH plugin would catch and retry."""
+
+
+def listens(address: str, port: int) -> bool:
+    """Return whether the host accepts a TCP connection."""
+    try:
+        socket.create_connection((address, port), PROBE).close()
+    except OSError:
+        return False
+    return True
+
+
+@contextmanager
+def within(seconds: float, alive: Callable[[], bool] | None = None) -> Iterator[None]:
+    """Raise Expired after seconds. A host that `alive` finds to be merely slow gets EXTRA seconds more."""
+    probes = [alive] if alive else []
+
+    def expire(*_: Any) -> None:
+        if not (probes and probes.pop()()):
+            raise Expired
+        signal.setitimer(signal.ITIMER_REAL, EXTRA)
+
+    previous = signal.signal(signal.SIGALRM, expire)
+    signal.setitimer(signal.ITIMER_REAL, max(seconds - PROBE, 0.5) if alive else seconds)
+    try:
+        yield
+    finally:
+        signal.setitimer(signal.ITIMER_REAL, 0)
+        signal.signal(signal.SIGALRM, previous)

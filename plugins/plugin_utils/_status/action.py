@@ -1,0 +1,89 @@
+# Copyright: (c) 2026, Holdfast contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""What the actions that work on a host's members share."""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Collection, Mapping
+from typing import Any
+
+from ansible import context
+from ansible.errors import AnsibleActionFail
+from ansible.plugins.action import ActionBase
+
+from ansible_collections.holdfast.platform.plugins.plugin_utils._services import catalogue, plays
+from ansible_collections.holdfast.platform.plugins.plugin_utils._site.inventory import Inventory
+from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems import InvalidError, Problem, nearest
+from ansible_collections.holdfast.platform.plugins.plugin_utils._status import request
+
+
+class MembersAction(ActionBase):  # type: ignore[misc]
+    """An action with its validated arguments, the catalogue and the inventory at hand."""
+
+    _requires_connection = False  # what works on a host connects by itself
+    ARGUMENTS: Mapping[str, Any]
+
+    def run(self, tmp: str | None = None, task_vars: dict[str, Any] | None = None) -> dict[str, Any]:
+        """Call `perform`. An error in the inventory or the arguments fails the task."""
+        result: dict[str, Any] = super().run(tmp, task_vars)
+        _, validated = self.validate_argument_spec(dict(self.ARGUMENTS))
+        self.variables: Mapping[str, Any] = task_vars or {}
+        try:
+            self.catalogue = catalogue.load(check=False)
+            self.inventory = Inventory(self.variables, self._templar)
+            return result | self.perform(json.loads(json.dumps(validated)))
+        except InvalidError as error:
+            raise AnsibleActionFail(str(error)) from error
+
+    def perform(self, given: Mapping[str, Any]) -> dict[str, Any]:
+        """Do the work, and return the result."""
+        raise NotImplementedError
+
+    @property
+    def target(self) -> str:
+        """The host that the module runs on."""
+        return str(self._task.delegate_to or self.variables["inventory_hostname"])
+
+    def setting(self, host: str, name: str) -> Any:
+        """Return a variable of a host; None when it has none."""
+        if host == self.variables["inventory_hostname"]:
+            return self.inventory.setting(name, None)
+        return self.inventory.settings([host], name).get(host)
+
+    def placed(self) -> list[catalogue.Service]:
+        """Return the services of the site, each after those that it needs."""
+        return request.services_of(self.catalogue, self.inventory, self.inventory.groups_with_hosts(), ())
+
+    def selected(self, names: object, *, tags: bool = False) -> list[str]:
+        """Return the services that an option names; empty for all. tags: without names, `--tags` may select."""
+        chosen = plays.selected(names, self.catalogue)
+        placed = [service.name for service in self.placed()]
+        if len(chosen) == len(self.catalogue.services):
+            return []
+        if absent := [name for name in chosen if name not in placed]:
+            reason = "this site does not have the service"
+            raise InvalidError(
+                [Problem("the command line", "site_service", one, reason, nearest(one, placed)) for one in absent]
+            )
+        asked = plays.asked(self.catalogue, context.CLIARGS.get("tags", ()) if tags else ())
+        return chosen or ([] if len(asked) == len(self.catalogue.services) else sorted(asked))
+
+    def carriers(self) -> dict[str, list[str]]:
+        """Return the hosts of each service of the site."""
+        return {one.name: self.inventory.carriers(one.name, self.catalogue) for one in self.placed()}
+
+    def services(self, host: str, only: Collection[str]) -> list[catalogue.Service]:
+        """Return the services of a host. only: empty for all."""
+        groups = {group for group, hosts in self.variables["groups"].items() if host in hosts}
+        return request.services_of(self.catalogue, self.inventory, groups, only)
+
+    def members(self, host: str, only: Collection[str]) -> list[dict[str, Any]]:
+        """Return the module option `members` of a host, without guards."""
+        address = self.setting(host, "address") or self.setting(host, "ansible_host") or host
+        return request.members(self.catalogue, self.inventory, self.services(host, only), str(address))
+
+    def guarded(self, members: list[dict[str, Any]], *, lock: bool = True) -> list[dict[str, Any]]:
+        """Add the guards of the current host's members."""
+        return request.with_guards(members, self.catalogue, self.variables, self._templar, self._loader, lock=lock)

@@ -1,0 +1,158 @@
+# Copyright: (c) 2026, Holdfast contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The status of a site as one screen of plain text. Pure."""
+
+from __future__ import annotations
+
+import textwrap
+from collections import Counter
+from collections.abc import Iterator, Mapping, Sequence
+from datetime import datetime
+from itertools import zip_longest
+from typing import Any
+
+from ansible_collections.holdfast.platform.plugins.plugin_utils._runs import columns, human
+
+Entry = Mapping[str, Any]
+#: Members of a service that are listed by name in each zone; more are counted.
+NAMED = 2
+MOST_PROBLEMS = 12
+LABEL = len("Restore tests") + 2
+
+
+def _lag(lag: int, unit: str) -> str:
+    if unit != "bytes" or not lag:
+        return str(lag)
+    size, suffix = next(
+        (size, suffix) for size, suffix in ((1 << 30, "GB"), (1 << 20, "MB"), (1024, "kB"), (1, "B")) if lag >= size
+    )
+    return f"{lag // size}{suffix}"
+
+
+def _member(service: Entry, member: Entry) -> str:
+    if member["state"] in ("down", "unreachable"):
+        note = "down" if member["state"] == "down" else "?"
+    elif member["leader"]:
+        note = "leader"
+    elif member["state"] == "degraded":
+        note = "degraded"
+    else:
+        note = "up" if member["lag"] is None else f"lag {_lag(member['lag'], service['lag_unit'])}"
+    return f"{member['host']} {note}"
+
+
+def _cells(service: Entry, zone: str) -> list[str]:
+    members = [one for one in service["members"] if one["zone"] == zone]
+    agents = len(members) > 1 and not any(one["role"] for one in service["members"])
+    if len(members) <= NAMED and not agents:
+        return [_member(service, one) for one in members] or ["-"]
+    up = sum(one["state"] in ("healthy", "degraded") for one in members)
+    return [f"{up}/{len(members)} up", *[_member(service, one) for one in members if one["leader"]][:NAMED]]
+
+
+def _table(status: Entry, width: int) -> list[str]:
+    """Return a column for each zone, or where that is too wide, a line for each zone."""
+    services = status["services"]
+    zones = sorted({one["zone"] for service in services for one in service["members"]})
+    rows = [["SERVICE", "STATE", *(f"ZONE {zone}" if zone else "MEMBERS" for zone in zones)]]
+    for service in services:
+        cells = [[service["name"]], [service["state"]], *(_cells(service, zone) for zone in zones)]
+        rows += [list(row) for row in zip_longest(*cells, fillvalue="")]
+    lines = columns.aligned(rows)
+    if max(map(len, lines)) <= width:
+        return lines
+    rows = [["SERVICE", "STATE", "MEMBERS"]]
+    for service in services:
+        placed = [f"{zone}: {cell}" for zone in zones for cell in _cells(service, zone) if cell != "-"]
+        rows += [list(row) for row in zip_longest([service["name"]], [service["state"]], placed, fillvalue="")]
+    return columns.aligned(rows)
+
+
+def _headline(status: Entry) -> str:
+    down = [one["name"] for one in status["services"] if one["state"] == "down"]
+    lost = [one for one in status["hosts"] if one["error"]]
+    reached = {one["zone"] for one in status["hosts"] if not one["error"]}
+    if not reached:
+        return f"Site {status['site']} is down, or cannot be reached from here: no host responds."
+    zones = sorted({one["zone"] for one in lost} - reached)
+    hosts = [one["name"] for one in lost if one["zone"] not in zones]
+    parts = [f"not serving: {', '.join(down)}"] if down else []
+    if not down and status["state"] != "healthy":
+        parts.append("every service is serving")
+    if lost:
+        parts.append(f"unreachable: {human.some([*(f'zone {zone}' for zone in zones), *hosts])}")
+    detail = "; ".join(parts)
+    return f"Site {status['site']} is {status['state']}." + (f" {detail[0].upper()}{detail[1:]}." if detail else "")
+
+
+def _facts(status: Entry) -> Iterator[tuple[str, str]]:
+    now = datetime.fromisoformat(status["time"]).timestamp()
+
+    def since(time: str) -> float:
+        return now - datetime.fromisoformat(time).timestamp()
+
+    def ages(key: str, otherwise: str) -> str:
+        known = [f"{one['name']} {human.duration(since(one[key]))} ago" for one in backed_up if one[key]]
+        rest = ", ".join(one["name"] for one in backed_up if not one[key])
+        return "; ".join(filter(None, [", ".join(known), rest and f"{otherwise}: {rest}"]))
+
+    if backed_up := [one for one in status["services"] if one["backed_up"]]:
+        yield "Backups", ages("last_backup", "none on the reachable hosts")
+        yield "Restore tests", ages("last_restore_test", "never")
+    if expiries := [
+        (one["certificate_expires"], one["name"]) for one in status["services"] if one["certificate_expires"]
+    ]:
+        expires, name = min(expiries)
+        left = -since(expires)
+        yield "Certificates", f"next expiry in {human.duration(left)} ({name})" if left > 0 else f"expired ({name})"
+    if status["alerts"] is not None:
+        counts = Counter(f"{one['name']} ({one['severity']})" for one in status["alerts"])
+        firing = [name if count == 1 else f"{count} x {name}" for name, count in counts.items()]
+        yield "Alerts", human.some(firing, 10) or "none firing"
+    elif any(one["name"] == "alertmanager" for one in status["services"]):
+        yield "Alerts", "unknown: no Alertmanager responded"
+    if not all(one["error"] for one in status["hosts"]):
+        yield (
+            "Reboot needed",
+            human.some([one["name"] for one in status["hosts"] if one["reboot_needed"]], 12) or "none",
+        )
+
+
+def _problems(status: Entry) -> list[str]:
+    """Return each distinct problem once, with the hosts that have it; those of services that are down first."""
+    found: dict[tuple[str, str], list[str]] = {}
+    for service in sorted(status["services"], key=lambda one: one["state"] != "down"):
+        found |= {(service["name"], problem): [] for problem in service["problems"]}
+        for member in service["members"]:
+            for problem in member["problems"]:
+                found.setdefault((service["name"], problem), []).append(member["host"])
+    errors: dict[str, list[str]] = {}
+    for host in status["hosts"]:
+        if host["error"]:
+            errors.setdefault(host["error"], []).append(host["name"])
+    return [
+        *(f"{human.some(hosts)} (?): {error}" for error, hosts in errors.items()),
+        *(
+            f"{name}{f' on {human.some(hosts)}' if hosts else ''}: {problem}"
+            for (name, problem), hosts in found.items()
+        ),
+    ]
+
+
+def wrapped(text: str, width: int, first: str = "", indent: int = 0) -> list[str]:
+    """Wrap a text between words. Control characters, which a server's response may hold, become spaces."""
+    plain = " ".join("".join(char if char.isprintable() else " " for char in text).split())
+    return textwrap.wrap(plain, width, initial_indent=first, subsequent_indent=" " * indent, break_on_hyphens=False)
+
+
+def lines(status: Entry, width: int = 80, notes: Sequence[str] = ()) -> list[str]:
+    """Return the screen. notes: further problems to list."""
+    width = max(width, 40)
+    facts = [line for label, text in _facts(status) for line in wrapped(text, width, label.ljust(LABEL), LABEL)]
+    problems = _problems(status)
+    if len(problems) > MOST_PROBLEMS:
+        problems[MOST_PROBLEMS:] = [f"and {len(problems) - MOST_PROBLEMS} more: see `holdfast status --json`"]
+    listed = [line for problem in [*problems, *notes] for line in wrapped(problem[:400], width, "- ", 2)]
+    blocks = [wrapped(_headline(status), width), _table(status, width) if status["services"] else [], facts, listed]
+    return [line for block in blocks if block for line in ("", *block)][1:]

@@ -1,0 +1,81 @@
+---
+# Take the host, or its member of one service, down and bring it back. After an interruption the part that is done is skipped.
+- name: Take the members down
+  when: not __common_turn.done
+  module_defaults:
+    holdfast.platform.rollout: &rollout
+      name: "{{ turn_plan.name }}"
+      services: "{{ __common_services }}"
+      timeout: "{{ turn_timeout }}"
+  block:
+    - name: Check the other members of services without a guard
+      holdfast.platform.status:
+        services: "{{ __common_turn.peers | list }}"
+        timeout: 20
+      delegate_to: "{{ item }}"
+      loop: "{{ __common_turn.peers.values() | flatten | unique }}"
+      register: __common_peers
+
+    # After another host's turn, a cluster may still be catching up.
+    - name: Wait until every service can spare the host
+      holdfast.platform.rollout:
+        step: check
+        peers: "{{ __common_turn.peers }}"
+        survey: "{{ __common_peers.results | items2dict(key_name='item', value_name='host') }}"
+        timeout: "{{ 20 if inventory_hostname == turn_plan.hosts[0] else turn_timeout }}"
+
+    - name: Silence the alerts of the host
+      ansible.builtin.include_tasks: ../silenced.yml
+      vars: &silence
+        silenced_labels: "{{ __common_silenced }}"
+        silenced_why: "{{ turn_operation }}"
+
+    - name: Begin the maintenance of the services
+      ansible.builtin.include_role:
+        name: "{{ __common_role }}"
+        tasks_from: maintenance.yml
+      loop: "{{ __common_turn.maintenance | reverse }}"
+      loop_control: &role {loop_var: __common_role}
+      vars:
+        maintenance_state: begin
+        maintenance_serving: "{{ turn_plan.serving }}"
+
+    - name: Move the leaders of services with their own switchover
+      ansible.builtin.include_tasks: handover.yml
+      loop: "{{ __common_turn.switchover | dict2items }}"
+      loop_control: {loop_var: __common_led}
+      vars:
+        switchover_to: ""
+
+    - name: "{{ turn_operation | capitalize }} {{ (__common_services + [inventory_hostname]) | join(' on ') }}"
+      holdfast.platform.rollout:
+        step: "{{ turn_operation }}"
+        healthy: "{{ __common_turn.healthy }}"
+
+- name: Bring the members back
+  module_defaults:
+    holdfast.platform.rollout: *rollout
+  block:
+    - name: Wait until the members serve and are in sync
+      holdfast.platform.rollout:
+        step: recover
+
+    - name: End the maintenance of the services
+      ansible.builtin.include_role:
+        name: "{{ __common_role }}"
+        tasks_from: maintenance.yml
+      loop: "{{ __common_turn.maintenance }}"
+      loop_control: *role
+      vars:
+        maintenance_state: end
+        maintenance_serving: "{{ turn_plan.serving }}"
+
+    - name: End the silence of the host
+      ansible.builtin.include_tasks: ../silenced.yml
+      vars:
+        <<: *silence
+        silenced_state: absent
+
+    - name: Remove the pending turn from the host
+      holdfast.platform.rollout:
+        step: finish

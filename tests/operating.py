@@ -1,0 +1,87 @@
+# Copyright: (c) 2026, Holdfast contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Operate a lab with the `holdfast` command, and write to its services meanwhile."""
+
+from __future__ import annotations
+
+import json
+import subprocess
+import time
+from collections.abc import Iterator
+from contextlib import ExitStack, contextmanager
+from dataclasses import dataclass
+from itertools import pairwise
+from typing import Any
+
+from tests.chaos import services
+from tests.chaos.faults import await_sync
+from tests.chaos.ledger import Ledger, writing
+from tests.lab.running import PROGRAMS, RunningLab
+
+
+@dataclass(frozen=True)
+class Holdfast:
+    lab: RunningLab
+
+    def run(self, *arguments: str) -> subprocess.CompletedProcess[str]:
+        return self.lab.command(PROGRAMS / "holdfast", "--site", self.lab.site, *arguments, COLUMNS="80")
+
+    def __call__(self, *arguments: str, code: int = 0) -> str:
+        """Return all that a command printed. It has to exit with code."""
+        done = self.run(*arguments)
+        assert done.returncode == code, f"{done.stdout}\n{done.stderr}"
+        return done.stdout + done.stderr
+
+    def json(self, *arguments: str) -> Any:
+        done = self.run(*arguments, "--json")
+        assert done.stdout, done.stderr
+        return json.loads(done.stdout)
+
+    def services(self) -> dict[str, Any]:
+        return {one["name"]: one for one in self.json("status")["services"]}
+
+    def await_healthy(self, seconds: float = 420) -> None:
+        end = time.monotonic() + seconds
+        while (done := self.run("status")).returncode:
+            assert time.monotonic() < end, f"{done.stdout}\n{done.stderr}"
+            time.sleep(3)
+
+    def boots(self) -> dict[str, int]:
+        """Return how often each host has rebooted."""
+        for container in self.lab.containers.values():
+            container.reload()
+        return {host: container.attrs["RestartCount"] for host, container in self.lab.containers.items()}
+
+
+@contextmanager
+def losing_nothing(lab: RunningLab, names: list[str], host: str = "app-c1") -> Iterator[list[str]]:
+    """Write to each service all the while. Afterwards each member has every acknowledged write.
+
+    The list then has a line for each service, with the number of writes and the longest pause between two.
+    """
+    run, lines, journals = f"{time.time_ns():x}", [], []
+    with ExitStack() as stack:
+        for name in names:
+            service = services.load(name, lab)
+            ledger = type("OwnLedger", (Ledger,), {"place": f"{Ledger.place}-{name}"})(lab, host, 10)
+            settings = service.prepare(host, run)
+            journals.append((service, stack.enter_context(writing(ledger, service.client, settings, name))))
+        time.sleep(3)
+        begun = time.monotonic()
+        yield lines
+        ended = time.monotonic()
+        time.sleep(5)
+    for service, entries in journals:
+        assert await_sync(service, 240) == ""
+        acknowledged = [entry for entry in entries if entry.outcome == "acknowledged"]
+        times = sorted(entry.ended for entry in acknowledged)
+        assert times[0] < begun < ended < times[-1], f"{service.name} was not written to throughout"
+        present = service.present(run)
+        lost = {member: {entry.number for entry in acknowledged} - set(held) for member, held in present.items()}
+        assert present
+        assert not any(lost.values()), f"{service.name} lost {lost}"
+        pause = max(later - earlier for earlier, later in pairwise(times))
+        lines.append(
+            f"{service.name}: {len(times)} of {len(entries)} acknowledged, 0 lost, longest pause {pause:.1f} s"
+        )
