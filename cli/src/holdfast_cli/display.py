@@ -101,7 +101,7 @@ class Display:
 def stage_line(stage: Stage) -> str:
     """Return the line for a service that has finished."""
     word, colour = ("changed", "yellow") if stage.changed else ("ok", "green")
-    if stage.failing:
+    if stage.failing or stage.unreachable == stage.hosts:
         word, colour = "failed", "red"
     elif stage.unreachable or stage.caught:
         word, colour = "partial" if stage.unreachable else "done", "yellow"

@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import os
 import signal
 import sys
 from typing import NoReturn
@@ -68,6 +69,8 @@ def holdfast() -> None:
     Exit codes: 0 success, 1 could not run, 2 a task failed, 4 a host was unreachable, 64 usage error, 77 not
     confirmed, 130 interrupted. `status` has its own.
     """
+    if os.environ.get("NO_COLOR"):
+        click.get_current_context().color = False
 
 
 def main() -> NoReturn:

@@ -18,6 +18,7 @@ from holdfast_cli.text import as_lines, plain
 RESULTS = ("runner_on_ok", "runner_on_failed", "runner_on_unreachable")
 #: A warning of Ansible, up to the next one or the next line of the progress callback.
 WARNING = re.compile(r"^\[(?:DEPRECATION )?WARNING\]: (.*?)(?=^\[|^  (?:changed|says|ok) |\Z)", re.M | re.S)
+USAGE_ERROR = re.compile(r"(?:^ansible.playbook: error|(?:^|: )the command line): (.*)")
 
 
 @dataclass
@@ -105,8 +106,9 @@ class Record:
         return failures.decisive(self._failures, lost or self.hosts)
 
     def usage_error(self) -> str | None:
-        """Return ansible-playbook's complaint about its options, if it had one."""
-        return next((line for line in self.errors if re.match(r"ansible.playbook: error: ", line)), None)
+        """Return the complaint about the command line: an unknown option of Ansible, or an unknown service."""
+        found = (match[1] for line in self.errors if (match := USAGE_ERROR.search(line)))
+        return "\n".join(found) or None
 
     def exit_code(self, code: int) -> int:
         """Translate Ansible's exit code, whose 2 and 4 also stand for usage and syntax errors."""

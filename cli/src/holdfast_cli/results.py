@@ -6,7 +6,6 @@
 from __future__ import annotations
 
 import json
-import os
 import re
 import shutil
 from collections.abc import Mapping
@@ -44,8 +43,7 @@ class Format:
         """Return the text to print. A query that yields a string gives it without quotes, unless --json is set."""
         if not self.structured:
             text = "\n".join(result["lines"])
-            coloured = self.colour and not os.environ.get("NO_COLOR")
-            return WORDS.sub(lambda word: click.style(word[0], fg=COLOURS[word[0]]), text) if coloured else text
+            return WORDS.sub(lambda word: click.style(word[0], fg=COLOURS[word[0]]), text) if self.colour else text
         data: Any = {key: value for key, value in result.items() if key != "lines"}
         if self.query is not None:
             data = self._search(data)

@@ -40,7 +40,7 @@ def failure(record: Record) -> list[str]:
     """Report each cause of a failed run once, with its hosts, and the next step."""
     label = click.style("error:", fg="red", bold=True)
     if usage := record.usage_error():
-        return [f"{label} {usage.replace(': error:', ':', 1)}"]
+        return [f"{label} {usage}"]
     lines = []
     for one, hosts in failures.grouped(record.failures()):
         word = "unreachable" if one.unreachable else "failed earlier" if one.earlier else "failed"

@@ -33,6 +33,10 @@ def test_a_new_site_is_valid_until_it_is_broken(holdfast, home):
     assert yaml.safe_load((file.parent / "group_vars/all/base.yml").read_text())["base_users"]["ada"]["keys"] == [KEY]
     assert (home / ".north-vault-password").stat().st_mode & 0o777 == 0o600
 
+    code, _, err = holdfast("--site", "north", "backup", "redsi")
+    assert (code, err.count("\n")) == (64, 1)
+    assert "did you mean 'redis'?" in err
+
     file.write_text(text.replace("redis", "redsi"), encoding="utf-8")
     assert holdfast(*INIT)[0] == 1
     code, _, err = holdfast("validate", "--site", "north")

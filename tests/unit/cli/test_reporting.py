@@ -49,6 +49,5 @@ def test_a_loop_reports_its_failed_items():
         (Format(query="lines"), "null"),
     ],
 )
-def test_results(form, text, monkeypatch):
-    monkeypatch.delenv("NO_COLOR", raising=False)
+def test_results(form, text):
     assert form.render(RESULT) == text

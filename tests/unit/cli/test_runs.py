@@ -88,7 +88,7 @@ def test_status_exits_with_the_state(installed):
 
 def test_an_unknown_ansible_option_is_a_usage_error(installed):
     done = installed.run("status", "--", "--nope")
-    assert (done.returncode, done.stderr) == (64, "error: ansible-playbook: unrecognized arguments: --nope\n")
+    assert (done.returncode, done.stderr) == (64, "error: unrecognized arguments: --nope\n")
 
 
 def test_the_plan_is_confirmed_and_passwords_are_asked_once(installed):
@@ -136,6 +136,18 @@ def test_sigterm_stops_the_running_task(installed):
     state = Path(f"/proc/{int(file.read_text())}/stat")
     assert not state.exists() or state.read_text().split()[2] == "Z"
     assert list(installed.runtime.iterdir()) == []
+
+
+def test_a_detached_process_outlives_the_run_as_an_ssh_master_does(installed):
+    file = installed.site / "alive"
+    detached = f"setsid -f timeout 30 sh -c 'while [ ! -e {file}.go ]; do sleep 0.1; done; touch {file}'"
+    installed.playbook("site", f'\n    - {{raw: "{detached} >/dev/null 2>&1; sleep 0.2", run_once: true}}\n')
+    assert installed.run("deploy").returncode == 0
+    file.with_suffix(".go").touch()
+    deadline = time.monotonic() + 10
+    while not file.exists() and time.monotonic() < deadline:
+        time.sleep(0.1)
+    assert file.exists()
 
 
 def test_raw_has_the_output_and_exit_code_of_ansible(installed):

@@ -52,6 +52,8 @@ def status(options: Options, service: str | None, timeout: int | None, as_json: 
     except (CommandError, OSError) as error:
         code = error.code if isinstance(error, CommandError) else errors.ERROR
         raise CommandError(str(error), errors.STATUS_UNKNOWN if code == errors.ERROR else code) from None
+    except (ValueError, LookupError, TypeError) as error:  # a crash would exit with 1, which means degraded
+        raise CommandError(f"cannot get the status: {error!r}", errors.STATUS_UNKNOWN) from None
     if outcome.code == errors.USAGE:
         sys.exit(errors.USAGE)
     sys.exit(STATES.get((outcome.result or {}).get("state", ""), errors.STATUS_UNKNOWN))
