@@ -1,5 +1,5 @@
 ---
-# Empties nodes of Kubernetes before their hosts are worked at, and lets them have pods again: make drain ZONE=b, make undrain ZONE=b. Meanwhile
+# Empties nodes of Kubernetes before their hosts are worked at, and lets them have pods again: holdfast drain --zone b, holdfast undrain --zone b. Meanwhile
 # nobody is told of them.
 #   drain_zone or drain_host: whom    drain_state: drained (default) or released    drain_timeout: seconds for each
 #   drain_for: how long nobody is told (default 1h)

@@ -1,5 +1,5 @@
 ---
-# A way into the cluster for one person, as a file: make kubeconfig NAME=anna GROUP=developers FOR=12h. No host is asked.
+# A way into the cluster for one person, as a file: holdfast kubeconfig anna --group developers --for 12h. No host is asked.
 #   kubeconfig_user: who they are in the cluster      kubeconfig_groups: what groups they are in
 #   kubeconfig_for: how long it is good (default 12h) kubeconfig_file: where it goes (default ./<user>.kubeconfig)
 - name: Kubeconfig
@@ -10,7 +10,7 @@
     - name: Make sure that somebody is named
       ansible.builtin.assert:
         that: kubeconfig_user | default('') | length > 0
-        fail_msg: "who is it for? Name the user (make: NAME=anna)"
+        fail_msg: "who is it for? Name the user (holdfast kubeconfig anna)"
         quiet: true
       run_once: true
 

@@ -14,7 +14,7 @@
     - name: Say what to rotate
       ansible.builtin.assert:
         that: (rotate_secret | default('') ~ rotate_lost | default('')) | length > 0 or rotate_due | default(false) | bool
-        fail_msg: "rotate_secret: name a secret, such as postgresql/orders, or set rotate_due=true, or rotate_lost to a host; make secrets lists them"
+        fail_msg: "rotate_secret: name a secret, such as postgresql/orders, or set rotate_due=true, or rotate_lost to a host; `holdfast secrets` lists them"
         quiet: true
       run_once: true
 

@@ -1,5 +1,6 @@
 ---
-# Nobody is told of what is expected: make silence HOST=data-a1 FOR=2h WHY='new disks', and make unsilence HOST=data-a1 when it is over.
+# Nobody is told of what is expected: holdfast silence --host data-a1 --for 2h --why 'new disks'.
+# When it is over: holdfast unsilence --host data-a1.
 #   silence_host, silence_zone, silence_service: what alerts are about, one or several    silence_state: present (default) or absent
 #   silence_for: how long (default 1h)    silence_why: the reason that others see
 - name: Silence

@@ -110,7 +110,7 @@ class ActionModule(ActionBase):
         if places := sorted({place for found in done.get("seen", {}).get("data", {}).values() for place in found}):
             raise AnsibleActionFail(
                 f"nothing was changed: the data in {', '.join(places)} are of a server that the site has not set up; "
-                "`make assess` says what to do, or leave this host out with --limit"
+                "`holdfast assess` says what to do, or leave this host out with --limit"
             )
         return dict(done) if done.get("failed") else {"changed": False}
 
@@ -123,7 +123,7 @@ class ActionModule(ActionBase):
             if not (row.adoptable and row.loss in given["adopt"]):
                 losses.setdefault(row.loss, []).append(row.what)
         for name in {row.loss for row in rows if row.adoptable} & {*losses}:
-            losses[name].append(f"with site_adopt={name} (make: ADOPT={name}) the site has its data")
+            losses[name].append(f"with site_adopt={name} (holdfast: --adopt {name}) the site has its data")
         named = [Loss(name, f"{name}: {'; '.join(what)}") for name, what in losses.items()]
         reasons = withheld(named, given["give_up"])
         reasons += dict.fromkeys(f"{row.what}; {row.way}" for rows in found.values() for row in rows if row.stops)

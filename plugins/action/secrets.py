@@ -67,7 +67,7 @@ class ActionModule(ActionBase):
             raise AnsibleActionFail(str(error)) from error
         if authority and pki.certificate_due(authority.intermediate.certificate, now):
             result.setdefault("warnings", []).append(
-                "pki/intermediate_certificate: two thirds of its life are over; make rotate SECRET=pki/intermediate"
+                "pki/intermediate_certificate: two thirds of its life are over; holdfast rotate pki/intermediate"
             )
         result.update(changed=changed, created=created)
         if created:

@@ -43,7 +43,7 @@ set -a
 . /etc/holdfast/etcd/etcdctl.env
 etcdctl get --prefix shop/ --count-only --write-out fields | grep Count
 """
-#: What the page tells people to type before `make site`.
+#: What the page tells people to type before `holdfast deploy`.
 READY = instructions((ROOT / "docs/operations/assess.md").read_text(encoding="utf-8").partition("clears the way")[2])[
     :-1
 ]
@@ -74,8 +74,8 @@ def test_an_etcd_is_replaced_only_when_somebody_names_it(lived: RunningLab) -> N
     assert refused.returncode != 0
     said = " ".join(refused.stdout.split())
     assert "Etcd has data here that are not ours: /var/lib/etcd/default, " in said
-    assert "run again with site_give_up=data-c1/etcd (make: GIVE_UP=data-c1/etcd)" in said
-    assert "GIVE_UP=data-c1/firewall" not in said
+    assert "run again with site_give_up=data-c1/etcd (holdfast: --confirm-data-loss data-c1/etcd)" in said
+    assert "--confirm-data-loss data-c1/firewall" not in said
     assert lived.run("data-c1", COUNT) == ALL
 
 

@@ -84,7 +84,7 @@ def test_a_run_stops_before_its_first_change(lived: RunningLab) -> None:
     assert done.returncode != 0
     assert "nothing was changed: " in done.stdout
     for name in ("data-a1/postgresql", "data-b1/redis", "data-c1/firewall", "app-c1/firewall"):
-        assert f"run again with site_give_up={name} (make: GIVE_UP={name})" in done.stdout
+        assert f"run again with site_give_up={name} (holdfast: --confirm-data-loss {name})" in done.stdout
     assert " changed " not in done.stdout.partition("\nservice ")[0]
     assert not list((lived.lab.home / "secrets").iterdir())
     assert lived.run("data-b1", "ls -d /var/lib/holdfast /etc/holdfast; true") == ""

@@ -31,7 +31,7 @@ def test_empty_hosts_get_the_state_of_a_time(etcd: Etcd) -> None:
     refused = etcd.play("site", "--tags", "base")
     assert refused.returncode != 0
     assert "copies of an older etcd" in refused.stdout
-    assert "make restore SERVICE=etcd" in refused.stdout
+    assert "holdfast restore etcd" in refused.stdout
     good(etcd.play("restore", "--extra-vars", f"etcd_restore_time={moment}"))
     assert etcd.ctl("get /test/kept --print-value-only").strip() == "before"
     good(etcd.play("site"))

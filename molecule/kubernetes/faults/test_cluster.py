@@ -321,7 +321,7 @@ def test_a_copy_is_brought_to_new_hosts_when_all_control_planes_are_lost(cluster
     assert refused.returncode != 0
     said = " ".join(refused.stdout.split())
     assert "copies of an older kubernetes" in said
-    assert "make restore SERVICE=kubernetes" in said
+    assert "holdfast restore kubernetes" in said
     good(lab.make("restore", "SERVICE=kubernetes"))
     assert cluster.live("-n kept secret word")["data"]["word"] == "eHl6enk="
     good(lab.play(SITE))

@@ -69,7 +69,7 @@ def test_nodes_of_another_cluster_are_refused_and_join_when_they_are_empty(clust
     assert refused.returncode != 0
     for host in hosts:
         assert f"{host} is a node of a Kubernetes cluster already, which a run would break" in refused.stdout
-        assert f"GIVE_UP={host}/kubernetes" not in refused.stdout
+        assert f"--confirm-data-loss {host}/kubernetes" not in refused.stdout
         cluster.kubectl(f"drain {host} --ignore-daemonsets --delete-emptydir-data --timeout=240s")
         lab.run(host, EMPTY, timeout=300)
         cluster.kubectl(f"delete node {host}")

@@ -18,7 +18,7 @@ def test_empty_hosts_get_the_lost_cluster_back(redis: Redis) -> None:
     refused = redis.play("site")
     assert refused.returncode == 2
     assert "copies of an older redis" in refused.stdout, refused.stdout[-3000:]
-    assert "make restore SERVICE=redis" in refused.stdout
+    assert "holdfast restore redis" in refused.stdout
     good(redis.play("restore"))
     # Not `dbsize`: it counts what `make verify` wrote for a minute.
     assert redis.cli("eval \"return #redis.call('keys', 'test:lost:*')\" 0", redis.primary()) == "1000"

@@ -95,7 +95,8 @@ def insist(images: Sequence[Image], architecture: str, *, pull: bool) -> None:
     if gone and not pull:
         raise Failed(
             f"{', '.join(image.reference for image in gone)} for {architecture}: the mirror has no archive; fill it "
-            "(`make mirror`, or playbooks/mirror.yml with mirror_source=build), or let hosts pull (pull: true)"
+            "(`holdfast mirror --from build`, or playbooks/mirror.yml with mirror_source=build), or let hosts pull "
+            "(pull: true)"
         )
 
 

@@ -139,7 +139,7 @@ class Host:
             raise Failed(
                 f"{wanted.name} {wanted.version} for {self.architecture}: the mirror has "
                 f"{f'it for {known[0]} only' if known else 'nothing of it'}; fill it (playbooks/mirror.yml, with "
-                f"mirror_architecture={self.architecture}, or `make mirror NAMES={wanted.name}`)"
+                f"mirror_architecture={self.architecture}, or `holdfast mirror {wanted.name}`)"
             )
         target, offer = chosen
         before = self._used(wanted.name)

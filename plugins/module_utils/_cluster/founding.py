@@ -34,7 +34,7 @@ def older(settings: Settings, copies: Mapping[str, Sequence[Copy] | str]) -> lis
         newest = max(known, key=lambda copy: copy.time)
         what = (
             f"the stores hold copies of an older {service}, the newest of {spell(newest.time)} in {newest.repository}. "
-            f"To have it back, restore it: make restore SERVICE={service} (elsewhere the playbook restore with the tag "
+            f"To have it back, restore it: holdfast restore {service} (or the playbook restore with the tag "
             f"{service}). A new one would begin empty, and its copies would take the place of the old ones"
         )
         losses.insert(0, Loss(f"{service}/{newest.id[:8]}", what))

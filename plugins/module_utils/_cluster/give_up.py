@@ -12,7 +12,7 @@ from __future__ import annotations
 from collections.abc import Collection, Iterable
 from dataclasses import dataclass
 
-#: The variable that says yes, a list of names, and how `make` takes it. docs/operations/give-up.md lists the names.
+#: The variable that says yes, a list of names. docs/operations/give-up.md lists the names.
 VARIABLE = "site_give_up"
 
 
@@ -28,7 +28,7 @@ def withheld(losses: Iterable[Loss], given_up: Collection[str]) -> list[str]:
     """Say why not to go on: a reason for each loss that nobody has named. Empty when all of them are."""
     return [
         f"{loss.what}; only when that may be lost for good, run again with {VARIABLE}={loss.name} "
-        f"(make: GIVE_UP={loss.name})"
+        f"(holdfast: --confirm-data-loss {loss.name})"
         for loss in losses
         if loss.name not in given_up
     ]

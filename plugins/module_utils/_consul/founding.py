@@ -124,8 +124,8 @@ def _bootstrap(client: Client, token: str) -> str:
             raise
         return (
             "this Consul has its first token already, and it is none of the site's secret consul/management: somebody "
-            "else has set it up, or a run was killed just then. Import the token that is in force (make "
-            f"secrets-import), or let Consul forget it: docs/services/consul.md, No way in. It says: {refusal}"
+            "else has set it up, or a run was killed just then. Import the token that is in force (holdfast "
+            f"secrets import), or let Consul forget it: docs/services/consul.md, No way in. It says: {refusal}"
         )
     if first["SecretID"] == token:
         return ""

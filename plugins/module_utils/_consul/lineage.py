@@ -39,5 +39,5 @@ def ambiguity(backups: Sequence[Copy], describe: Callable[[Copy], Mapping[str, A
     return (
         f"there are backups of more than one Consul cluster. The newest is {newest}, with {about(newest)['keys']} "
         f"keys. The last of the previous cluster is {previous}, with {about(previous)['keys']} keys. Name the one to "
-        f"restore, such as -e consul_restore_time={previous.id[:8]} (make: TO={previous.id[:8]})"
+        f"restore, such as -e consul_restore_time={previous.id[:8]} (holdfast: --to {previous.id[:8]})"
     )

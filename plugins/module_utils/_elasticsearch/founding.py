@@ -69,8 +69,8 @@ def older(directories: Sequence[str]) -> list[Loss]:
         if newest.exists():
             number = int.from_bytes(newest.read_bytes(), "big")
             what = (
-                f"{directory} holds copies of an older elasticsearch. To have it back, restore it: make restore "
-                "SERVICE=elasticsearch (elsewhere the playbook restore with the tag elasticsearch). A new one would "
+                f"{directory} holds copies of an older elasticsearch. To have it back, restore it: holdfast restore "
+                "elasticsearch (or the playbook restore with the tag elasticsearch). A new one would "
                 "begin empty; it leaves the old copies where they are"
             )
             losses.append(Loss(f"elasticsearch/{directory.name}-{number}", what))

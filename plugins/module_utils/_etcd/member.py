@@ -116,7 +116,7 @@ def check_join(wish: Wish, live: Sequence[Member], silent: Collection[str]) -> N
         raise Failed(
             f"{wish.name} does not join: {', '.join(dead)} does not answer, and with one more member the cluster would "
             f"need {(len(others) + 1) // 2 + 1} of {len(others) + 1} instead of {len(others) // 2 + 1} of "
-            f"{len(others)}. Start it, or take it out for good: make remove HOST={dead[0]}"
+            f"{len(others)}. Start it, or take it out for good: holdfast remove {dead[0]}"
         )
     joining = [member.name or member.peer_urls[0] for member in others if member.learner]
     if joining:

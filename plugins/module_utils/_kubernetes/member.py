@@ -101,8 +101,8 @@ def check_version(own: str, cluster: str) -> None:
     """Raise Failed when this host's programs don't fit the cluster that it is to join."""
     if cluster and own != cluster:
         raise Failed(
-            f"this host has kubeadm and kubelet {own}, and the cluster has {cluster}. Upgrade the cluster first (make "
-            f"upgrade SERVICE=kubernetes), or join with a lock file that has {cluster} (mirror_lock)"
+            f"this host has kubeadm and kubelet {own}, and the cluster has {cluster}. Upgrade the cluster first "
+            f"(holdfast upgrade kubernetes), or join with a lock file that has {cluster} (mirror_lock)"
         )
 
 
@@ -196,7 +196,7 @@ def keep(
     if {runs, version(client)} - {"", kubeadm.version}:
         outcome.halted = (
             f"an upgrade was cut off: the API server here has {runs}, kubeadm {kubeadm.version}. Nothing of the "
-            "control plane is changed until make upgrade SERVICE=kubernetes has ended"
+            "control plane is changed until `holdfast upgrade kubernetes` has ended"
         )
         return outcome
     trusting = trust.embed(trust.KUBECONFIGS, trust.CA.read_text(encoding="utf-8"), check=check)

@@ -91,7 +91,7 @@ def check_lost(own: Client, peers: Mapping[str, Client]) -> None:
         )
     mine = _status(own)
     if mine and mine.leader != "0":
-        raise Failed("nothing was changed: etcd has a leader, so its quorum is not lost; see make verify")
+        raise Failed("nothing was changed: etcd has a leader, so its quorum is not lost; see `holdfast verify`")
     there = [name for name, peer in peers.items() if _status(peer)]
     if there:
         raise Failed(

@@ -48,7 +48,7 @@ def left_behind(answer: Sequence[Mapping[str, Any]]) -> list[Loss]:
     if silent and len(silent) == sum(len(entry.get("repo", ())) for entry in answer):
         what = f"no backup store answers ({'; '.join(silent)}), so copies of an older cluster may be left behind unseen"
         return [Loss("postgresql/unseen", what)]
-    what = "no member has data, and the stores hold the cluster of {}; make restore SERVICE=postgresql brings it back"
+    what = "no member has data, and the stores hold the cluster of {}; `holdfast restore postgresql` brings it back"
     return [
         Loss(f"postgresql/{system}", what.format(time.strftime("%Y-%m-%d %H:%M UTC", time.gmtime(stop))))
         for system, stop in sorted(losses.items())

@@ -179,7 +179,7 @@ def plan(
     if absent:
         raise Failed(
             f"{', '.join(absent)} can't be reached: a member that comes back with its old data while the others are "
-            "stopped would lead again; start it, or remove it from the cluster (make remove)"
+            "stopped would lead again; start it, or remove it from the cluster (holdfast remove)"
         )
     begun = pending(looks)
     if begun:

@@ -31,7 +31,7 @@ def judge(nodes: Mapping[str, str], views: Mapping[str, View | str]) -> list[str
         found += [f"{member} knows nothing of {', '.join(missing)}"] if missing else []
     known = {node: runs for view in seen.values() for node, runs in view.nodes.items()}
     found += [
-        f"{node} is a member, and nobody declared it; one that is gone for good is taken out by make remove"
+        f"{node} is a member, and nobody declared it; one that is gone for good is taken out by `holdfast remove`"
         for node in sorted(set(known) - set(nodes.values()))
     ]
     return found
@@ -95,7 +95,7 @@ def problems(client: Client, living: Sequence[str], nodes: Mapping[str, str]) ->
         found += filter(None, [client.objection(member, "alarms")])
         found += replication(replicas.survey(nodes[member]), len(nodes))
         if flags := off(client.ask(member, "/feature-flags")):
-            found.append(f"feature flags are off: {', '.join(flags)}; make upgrade SERVICE=rabbitmq turns them on")
+            found.append(f"feature flags are off: {', '.join(flags)}; `holdfast upgrade rabbitmq` turns them on")
     except Failed as error:
         found.append(str(error))
     return found

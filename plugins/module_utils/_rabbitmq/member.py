@@ -69,7 +69,7 @@ def standing(host: Host, name: str, views: Mapping[str, View | str]) -> Standing
         old = host.others[0]
         raise Failed(
             f"{name} has data of {old}, and is {host.node} now. RabbitMQ knows members by their names: take the old "
-            f"one out (make remove HOST={old.partition('@')[2]}), and move its directory away"
+            f"one out (holdfast remove {old.partition('@')[2]}), and move its directory away"
         )
     clusters = {frozenset(view.nodes) for member, view in views.items() if isinstance(view, View) and member != name}
     if not clusters:

@@ -64,13 +64,13 @@ def _watching(reading: Reading, sentinel: cluster.Sentinel, declared: set[str]) 
     if sentinel.others != len(reading.sentinels) - 1:
         problems.append(
             f"knows {sentinel.others} others, and {len(reading.sentinels) - 1} are declared; one that is gone for good "
-            "is forgotten by make remove"
+            "is forgotten by `holdfast remove`"
         )
     if sentinel.unusable:
         problems.append(f"could not let another member lead: {sentinel.unusable}")
     strange = sorted(set(sentinel.replicas) - declared)
     if strange:
-        problems.append(f"watches {', '.join(strange)}, which nobody declared; make remove lets it forget")
+        problems.append(f"watches {', '.join(strange)}, which nobody declared; `holdfast remove` lets it forget")
     return problems
 
 

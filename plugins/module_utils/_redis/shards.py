@@ -428,7 +428,7 @@ def judge(reading: Reading, replicas: int) -> list[str]:
         problems.append(f"the slots {told(slots)} are with {address}, which does not answer")
     unknown = {peer.address for node in reading.living for peer in node.view.values() if peer.address not in declared}
     problems += [
-        f"{other} is in the cluster, and nobody declared it; make remove ends that" for other in sorted(unknown)
+        f"{other} is in the cluster, and nobody declared it; `holdfast remove` ends that" for other in sorted(unknown)
     ]
     return problems
 

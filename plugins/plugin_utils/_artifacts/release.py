@@ -124,5 +124,5 @@ def _opened(url: str) -> http.client.HTTPResponse:
         answer: http.client.HTTPResponse = _OPENER.open(url, timeout=TIMEOUT)
     except (urllib.error.URLError, OSError) as error:
         reason = getattr(error, "reason", error)
-        raise Failed(f"{url}: {reason}; where this can't be reached, build it (FROM=build)") from None
+        raise Failed(f"{url}: {reason}; where this can't be reached, build it (holdfast mirror --from build)") from None
     return answer

@@ -71,7 +71,7 @@ def _adoptable(wanted: Wanted, row: Row) -> Row:
     """Name the better way out, where there is one."""
     if row.loss.partition("/")[2] not in wanted.adopts:
         return row
-    way = f"let the site have its data: site_adopt={row.loss} (make: ADOPT={row.loss}). Or {row.way}"
+    way = f"let the site have its data: site_adopt={row.loss} (holdfast: --adopt {row.loss}). Or {row.way}"
     return replace(row, way=way, adoptable=True)
 
 

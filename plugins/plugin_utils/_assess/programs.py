@@ -40,7 +40,7 @@ def missing(
         names = ",".join(lacking)
         titles = ", ".join(title for title, programs in needed.items() if programs & {*lacking})
         way = (
-            f"fill it: `make mirror NAMES={names}`, or playbooks/mirror.yml with mirror_names={names} and "
+            f"fill it: `holdfast mirror {names}`, or playbooks/mirror.yml with mirror_names={names} and "
             f"mirror_architecture={architecture}"
         )
         yield Row("in the way", f"the mirror has no {', no '.join(lacking)} for {titles}", way, stops=True)

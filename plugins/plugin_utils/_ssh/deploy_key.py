@@ -29,8 +29,8 @@ def write(file: Path, secret: Secret, *, check: bool) -> bool:
         return False
     if there and _public(there) not in {ssh_public_key(value) for value in secret.versions()}:
         raise DeployKeyError(
-            f"{file}: holds another key than base/deploy_key. Take that one over with make secrets-import, or name a "
-            "file that is not there yet in base_deploy_key_file"
+            f"{file}: holds another key than base/deploy_key. Take that one over with `holdfast secrets import`, or "
+            "name a file that is not there yet in base_deploy_key_file"
         )
     if not check:
         durable.write(file, secret.current, 0o600)

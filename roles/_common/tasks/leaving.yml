@@ -12,5 +12,5 @@
 - name: Make sure that somebody is named
   ansible.builtin.assert:
     that: lookup('ansible.builtin.vars', leaving_key) | length > 0
-    fail_msg: "{{ leaving_key }} is empty: name the member that leaves, as in make remove HOST=data-b1"
+    fail_msg: "{{ leaving_key }} is empty: name the member that leaves, as in holdfast remove data-b1"
     quiet: true

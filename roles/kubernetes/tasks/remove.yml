@@ -10,7 +10,7 @@
     that: [kubernetes_remove_node in __kubernetes_nodes, __kubernetes_helpers | length > 0]
     fail_msg: >-
       {{ 'no other control plane answers, and the last one can not be removed' if kubernetes_remove_node in __kubernetes_nodes else
-      'kubernetes_remove_node is "' ~ kubernetes_remove_node ~ '", which is not a node: name the one that leaves, as in make remove HOST=' ~
+      'kubernetes_remove_node is "' ~ kubernetes_remove_node ~ '", which is not a node: name the one that leaves, as in holdfast remove ' ~
       __kubernetes_nodes[-1] }}; nothing was done
     quiet: true
   run_once: true

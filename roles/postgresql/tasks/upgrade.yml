@@ -23,7 +23,7 @@
 - name: Make sure that there is one
   ansible.builtin.assert:
     that: __postgresql_reasons | length == 0
-    fail_msg: "an upgrade wants a copy to go back to: {{ __postgresql_reasons | join('; ') }}. Make one: make backup SERVICE=postgresql"
+    fail_msg: "an upgrade wants a copy to go back to: {{ __postgresql_reasons | join('; ') }}. Make one: holdfast backup postgresql"
     quiet: true
   vars:
     __postgresql_reasons: >-

@@ -104,7 +104,7 @@ def test_a_run_goes_on_only_when_told_what_may_be_lost(run: Run, tmp_path: Path)
     refused = run(tmp_path / "site.json", 1)
     assert refused.returncode != 0
     assert "nothing was changed: here/shop: Shop has data here that are not ours" in refused.stdout
-    assert "run again with site_give_up=here/shop (make: GIVE_UP=here/shop)" in refused.stdout
+    assert "run again with site_give_up=here/shop (holdfast: --confirm-data-loss here/shop)" in refused.stdout
     assert "Create the secrets that are missing" not in refused.stdout
     told = run(tmp_path / "site.json", 1, "--extra-vars", "site_give_up=here/shop", "--check")
     assert "Create the secrets that are missing" in told.stdout
@@ -117,7 +117,7 @@ def test_a_run_goes_on_with_the_data_that_it_takes_over(
 ) -> None:
     monkeypatch.setitem(ROLE, "tasks/main.yml", ROLE["tasks/main.yml"] + " # {{{{ site_adopt }}}}")
     refused = run(ROOT / "playbooks/site.yml", 1)
-    assert "with site_adopt=here/shop (make: ADOPT=here/shop) the site has its data; only when " in refused.stdout
+    assert "with site_adopt=here/shop (holdfast: --adopt here/shop) the site has its data; only when " in refused.stdout
     told = run(ROOT / "playbooks/site.yml", 1, "--extra-vars", "site_adopt=here/shop", "--check")
     assert "Create the secrets that are missing" in told.stdout
     assert "has data here" not in told.stdout
@@ -127,9 +127,7 @@ def test_a_run_that_would_not_find_a_program_does_not_begin(run: Run, monkeypatc
     monkeypatch.setitem(ROLE, "meta/service.yml", ROLE["meta/service.yml"] + "programs: [jaeger]\n")
     options = ("--extra-vars", "mirror_directory=/nonexistent site_give_up=here/shop")
     refused = run(ROOT / "playbooks/site.yml", 1, *options)
-    assert (
-        "nothing was changed: the mirror has no jaeger for Shop; fill it: `make mirror NAMES=jaeger`" in refused.stdout
-    )
+    assert "nothing was changed: the mirror has no jaeger for Shop; fill it: `holdfast mirror jaeger`" in refused.stdout
     assert "Create the secrets that are missing" not in refused.stdout
     told = run(ROOT / "playbooks/assess.yml", 1, *options).stdout
     assert re.search("^in the way +here +the mirror has no jaeger for Shop$", told, re.MULTILINE), told

@@ -34,7 +34,7 @@ def test_an_older_cluster(copies: dict[str, list[Copy] | str], names: list[str])
 def test_both_ways_out_are_named() -> None:
     (said,) = withheld(older(SETTINGS, {"a": [], "b": COPIES}), ["etcd/aaaaaaaa"])
     assert "copies of an older etcd, the newest of 1970-01-01T01:23:22Z in b" in said
-    assert "make restore SERVICE=etcd" in said
+    assert "holdfast restore etcd" in said
     assert "site_give_up=etcd/cccccccc" in said
 
 

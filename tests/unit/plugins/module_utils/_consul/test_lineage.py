@@ -31,4 +31,4 @@ def test_backups_of_two_clusters_are_noticed(clusters: str, indices: list[int], 
         {"index": i, "keys": 1} | ({} if c == "-" else {"cluster": c}) for c, i in zip(clusters, indices, strict=True)
     ]
     reason = ambiguity(backups[::-1], lambda backup: about[int(backup.time)])
-    assert f"TO={str(previous) * 8}" in reason if previous is not None else reason == ""
+    assert f"--to {str(previous) * 8}" in reason if previous is not None else reason == ""

@@ -165,7 +165,7 @@ def test_environment() -> None:
         pytest.param(
             [*OTHERS, member("d1", "d1")],
             ["id-d1"],
-            r"^a1 does not join: d1 does not answer, .* need 3 of 4 instead of 2 of 3\. .* make remove HOST=d1$",
+            r"^a1 does not join: d1 does not answer, .* need 3 of 4 instead of 2 of 3\. .* holdfast remove d1$",
             id="it would replace a dead member that is still in the cluster",
         ),
         ([*OTHERS, learner("", "d1")], [], r"^a1 does not join: https://d1:2380 is joining, one at a time"),

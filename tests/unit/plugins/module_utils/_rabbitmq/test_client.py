@@ -88,7 +88,7 @@ def test_where_a_host_stands(host: member.Host, others: dict[str, Any], expected
             "a cluster of its own",
         ),
         (HERE, {"a": View({"rabbit@a.x": True}), "b": View({"rabbit@b.x": True})}, "are not one cluster"),
-        (member.Host("rabbit@c.x", has_data=False, others=("rabbit@old.x",)), {}, "make remove HOST=old.x"),
+        (member.Host("rabbit@c.x", has_data=False, others=("rabbit@old.x",)), {}, "holdfast remove old.x"),
     ],
 )
 def test_a_person_decides(host: member.Host, others: dict[str, Any], reason: str) -> None:
@@ -134,7 +134,7 @@ def test_all_that_is_wrong_is_told() -> None:
     views: dict[str, View | str] = {"a": View({**WITHOUT_C.nodes, "rabbit@d.x": True}), "b": WHOLE}
     assert health.judge(NODES, {**views, "c": "refused"}) == [
         "c gives no answer: refused",
-        "rabbit@d.x is a member, and nobody declared it; one that is gone for good is taken out by make remove",
+        "rabbit@d.x is a member, and nobody declared it; one that is gone for good is taken out by `holdfast remove`",
     ]
     queue = {"vhost": "v", "name": "q", "type": "quorum", "members": ["a", "b", "c"], "online": ["a", "b", "c"]}
     assert health.replication([queue], 3) == []

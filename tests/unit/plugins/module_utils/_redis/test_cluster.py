@@ -320,7 +320,7 @@ def test_what_a_sentinel_does_not_tell_is_read_from_its_file() -> None:
             reading(None, {"c": sentinel("c", others=3)}),
             [
                 "the Sentinel of c knows 3 others, and 2 are declared; "
-                "one that is gone for good is forgotten by make remove"
+                "one that is gone for good is forgotten by `holdfast remove`"
             ],
             id="one too many",
         ),

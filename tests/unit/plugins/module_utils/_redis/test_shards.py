@@ -199,7 +199,7 @@ def test_may_stop(look: Reading, name: str, reasons: list[str], successor: str) 
         (cluster(follows={**FOLLOWS, "c2": "b1"}), ["a1 leads slots 0-5460 and has no replica in another zone"]),
         (
             cluster(extra=(Peer("x", "10.0.9.9:6379"),)),
-            ["10.0.9.9:6379 is in the cluster, and nobody declared it; make remove ends that"],
+            ["10.0.9.9:6379 is in the cluster, and nobody declared it; `holdfast remove` ends that"],
         ),
         (
             cluster(follows={"b2": "c1", "a2": "b1"}, down=("a1", "c2")),

@@ -118,5 +118,5 @@ def test_a_program_is_refused_when_it_is_not_what_it_should_be(
 def test_what_can_not_be_reached_is_told_with_the_way_out(tmp_path: Path) -> None:
     demo = artifact(tmp_path, "{sum}")
     (tmp_path / "demo.tgz").unlink()
-    with pytest.raises(Failed, match=r"demo\.tgz: .*build it \(FROM=build\)"):
+    with pytest.raises(Failed, match=r"demo\.tgz: .*build it \(holdfast mirror --from build\)"):
         fetch(tmp_path, demo)

@@ -328,7 +328,9 @@ def test_what_a_run_can_take_over_is_not_lost() -> None:
     adopting = dataclasses.replace(WANTED, adopts=frozenset({"redis"}))
     rows = found(adopting, listening=[listening("redis-server", 6379)], tables=[{**TABLE, "drops": ["input"]}])
     assert [(row.loss, row.adoptable) for row in rows] == [("db1/redis", True), ("db1/firewall", False)]
-    assert rows[0].way.startswith("let the site have its data: site_adopt=db1/redis (make: ADOPT=db1/redis). Or copy ")
+    assert rows[0].way.startswith(
+        "let the site have its data: site_adopt=db1/redis (holdfast: --adopt db1/redis). Or copy "
+    )
 
 
 def test_ours_can_move_only_where_it_is_another_unit() -> None:
