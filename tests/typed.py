@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The commands that the docs let people type, and what `make` runs for them."""
+"""The commands that the docs let people type, and what `holdfast` and `make` run for them."""
 
 from __future__ import annotations
 
@@ -9,34 +9,64 @@ import re
 import shlex
 import subprocess
 from contextlib import chdir
+from functools import cache
+from itertools import takewhile
 from pathlib import Path
 
+import click
 from click.testing import CliRunner
 
 from holdfast_cli.main import holdfast
+from holdfast_cli.parsing import Group
 
 ROOT = Path(__file__).parents[1]
 DOCS = [ROOT / "README.md", *(ROOT / "docs").rglob("*.md"), *(ROOT / "roles").glob("*/README.md")]
 RUNBOOKS = [
     path for path in DOCS if path.parent.name == "operations" and path.stem not in ("commands", "lab", "chaos", "ci")
 ]
+NEED_AN_OPTION = {"drain", "reboot", "rotate", "silence", "undrain", "unsilence"}
 
 
 def typed(path: Path) -> list[list[str]]:
     """The commands of a page that can be typed as they stand, word by word. Those with `...`, `<x>` or `[x]` can't."""
-    parts = path.read_text(encoding="utf-8").split("```")
-    lines = re.findall(r"`((?:make|ansible-playbook) [^`]+)`", "".join(parts[::2]))
-    lines += re.findall(r"(?:^ *|\$ |&& )((?:make|ansible-playbook) .+)", "\n".join(parts[1::2]), re.MULTILINE)
+    parts = path.read_text(encoding="utf-8").replace("\\\n", " ").split("```")
+    lines = re.findall(r"`((?:holdfast|make|ansible-playbook) [^`]+)`", "".join(parts[::2]))
+    lines += re.findall(r"(?:^ *|\$ |&& )((?:holdfast|make|ansible-playbook) .+)", "\n".join(parts[1::2]), re.MULTILINE)
     found = []
     for line in lines:
-        if not re.search(r"\.\.\.|<\w+>|\[\w+=|^make ssh", line):
+        if not re.search(
+            r"\.\.\.|<\w+>|\[\w+=|^make ssh|^holdfast (@|lab$)|^holdfast.* (COMMAND|DIRECTORY|SERVICE)\b", line
+        ):
             words = shlex.split(line, comments=True)
-            found.append(words[: words.index("&&")] if "&&" in words else words)
+            found.append(list(takewhile(lambda word: word not in ("&&", ">", "|", "\\|"), words)))
     return found
+
+
+def resolved(words: list[str]) -> tuple[str, click.Command, list[str]]:
+    """The command that these arguments of `holdfast` select: its name (`backup list`), itself, and its arguments."""
+    names = list[str]()
+    command: click.Command = holdfast
+    while isinstance(command, Group):
+        name, words = (words[0], words[1:]) if words and words[0] in command.commands else (command.default, words)
+        assert name, f"no such command: holdfast {shlex.join([*names, *words])}"
+        names.append(name)
+        command = command.commands[name]
+    return " ".join(names), command, words
+
+
+def only_named(words: list[str]) -> bool:
+    """Whether a page merely names a command of `holdfast`, without the argument that it needs."""
+    name, command, arguments = resolved(words)
+    return not arguments and (name in NEED_AN_OPTION or any(parameter.required for parameter in command.params))
 
 
 def made(make: list[str]) -> str:
     """What `make` would run."""
+    return _dry_run(*make)
+
+
+@cache
+def _dry_run(*make: str) -> str:
     return subprocess.run(["make", "--dry-run", *make], cwd=ROOT, capture_output=True, text=True, check=True).stdout
 
 

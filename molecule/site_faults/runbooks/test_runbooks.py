@@ -17,25 +17,28 @@ from pathlib import Path
 import pytest
 
 from tests.integration.conftest import PROGRAMS, RunningLab
-from tests.typed import ROOT, RUNBOOKS, run_by, typed
+from tests.typed import ROOT, RUNBOOKS, only_named, resolved, shown, typed
 
 #: What only a lab has, and what needs a file of one's own.
-ELSEWHERE = {"chaos", "lab", "mirror", "secrets-import", "zone-cut", "zone-heal", "zone-kill"}
-READ_ONLY = {"assess", "check", "evidence", "secrets", "verify"}
+ELSEWHERE = ("lab", "mirror", "secrets import")
+READ_ONLY = {"assess", "backup list", "check", "connect", "evidence", "secrets list", "status", "verify"}
 #: Shown in a page together with the refusal; and nothing rotates here that could go back.
-REFUSED = ("base_ssh_root=maybe", "postgresql_leader_port=70000", "rotate-abort")
+REFUSED = ("base_ssh_root=maybe", "postgresql_leader_port=70000", "--abort")
 #: Also where they stand for another site than the lab's: a moment, a copy.
 TIME = re.compile(r"20\d\d-\d\d-\d\d[ T][\d:]+(Z|\+00:00)")
 COMMANDS = sorted(
     {
         tuple(words)
         for page in RUNBOOKS
-        for words in typed(page)
-        if words[0] == "make" and words[1] not in ELSEWHERE and not any(word.startswith("SITE=") for word in words)
+        for called, *words in typed(page)
+        if called == "holdfast"
+        and "--site" not in words
+        and not resolved(words)[0].startswith(ELSEWHERE)
+        and not only_named(words)
     }
 )
-#: One of each target, with most said: a page may name it alone, too, and others differ only in whom they concern.
-TARGETS = {(words[1], "kubernetes" in " ".join(words)): words for words in COMMANDS}
+#: One of each command: the others differ only in whom they concern.
+TARGETS = {(resolved(list(words))[0], "--abort" in words, "kubernetes" in " ".join(words)): words for words in COMMANDS}
 CASES = [(way, words) for words in TARGETS.values() for way in ("checkout", "installed")]
 
 
@@ -66,22 +69,21 @@ def installed(tmp_path_factory: pytest.TempPathFactory) -> Path:
 
 def here(words: tuple[str, ...], services: set[str], hosts: set[str]) -> list[str]:
     """A command as one would type it for this site, in check mode where it changes something."""
-    named = [word for word in words if word.startswith(("SERVICE=", "SECRET="))]
+    name, command, arguments = resolved(list(words))
+    given = command.make_context(name, [*arguments]).params
     tags = re.findall(r"--tags (\S+)", " ".join(words))
-    wanted = {
-        service.partition("/")[0] for text in [*named, *tags] for service in text.rpartition("=")[2].split(",")
-    } - {"base", "pki"}
+    named = [text for text in (given.get("service"), given.get("secret"), *tags) if text]
+    wanted = {service.partition("/")[0] for text in named for service in text.split(",")} - {"base", "pki"}
     if missing := wanted - services:
         pytest.skip(f"this site has no {', '.join(sorted(missing))}")
-    for host in re.findall(r"\b(?:HOST=|LOST=|--limit )(\S+)", " ".join(words)):
-        if host not in hosts:
+    limits = re.findall(r"--limit (\S+)", " ".join(words))
+    target = given.get("to") if name == "switchover" else None
+    for host in (given.get("host"), given.get("lost"), target, *limits):
+        if host and host not in hosts:
             pytest.skip(f"this site has no {host}")
     now = datetime.now(UTC).strftime("%Y-%m-%d %H:%M:%S+00:00")
     typed = [TIME.sub(now, word) for word in words]
-    if words[1] in READ_ONLY or "--check" in " ".join(words):
-        return typed
-    more = [word for word in typed if word.startswith("ARGS=")]
-    return [*(word for word in typed if word not in more), f"{more[0] if more else 'ARGS='} --check"]
+    return typed if name in READ_ONLY or "--check" in words else ["--check", *typed]
 
 
 @pytest.mark.full
@@ -89,17 +91,17 @@ def here(words: tuple[str, ...], services: set[str], hosts: set[str]) -> list[st
 def test_a_command_of_the_runbooks(
     way: str, words: tuple[str, ...], lab: RunningLab, services: set[str], installed: Path
 ) -> None:
-    command = here(words, services, set(lab.containers))
+    command = ["--yes", "-i", str(lab.inventory), *here(words, services, set(lab.containers))]
     if way == "checkout":
-        done = lab.make(*command[1:])
+        done = lab.command(PROGRAMS / "holdfast", *command)
     else:
-        called = re.sub(r" -e \S+_drill_begun=\S+", "", run_by([*command[1:], f"SITE={lab.inventory}"]))  # of the shell
-        called = re.sub(r"playbooks/(\w+)\.yml", r"holdfast.platform.\1", called)
         done = subprocess.run(
-            [PROGRAMS / "ansible-playbook", *shlex.split(called)[1:]],
+            [PROGRAMS / "ansible-playbook", *shlex.split(shown(command))[1:]],
             cwd=installed,
             env=lab.environment(ANSIBLE_CONFIG=str(installed / "ansible.cfg"), ANSIBLE_COLLECTIONS_PATH=str(installed)),
             stdin=subprocess.DEVNULL, capture_output=True, text=True, check=False, timeout=900,
         )  # fmt: skip
     refused = any(text in word for word in words for text in REFUSED)
-    assert (done.returncode != 0) == refused, f"{shlex.join(command)}\n{done.stderr[-1500:]}\n{done.stdout[-3000:]}"
+    assert (done.returncode != 0) == refused, (
+        f"holdfast {shlex.join(command)}\n{done.stderr[-1500:]}\n{done.stdout[-3000:]}"
+    )

@@ -28,5 +28,5 @@ backup_store_host_key: "{{ lookup('holdfast.platform.secret', 'backup_store/host
 # Phase that the verb `rotate` carries out; playbooks/rotate.yml sets it.
 backup_store_rotation_phase: "{{ rotation_phase | default('added') }}"
 
-# Whether the controller that is at work on one is known to be dead; `make rotate ARGS='-e rotate_take_over=true'` sets it.
+# Whether the controller that is at work on one is known to be dead; `holdfast rotate SECRET -e rotate_take_over=true` sets it.
 backup_store_rotation_take_over: "{{ rotate_take_over | default(false) }}"

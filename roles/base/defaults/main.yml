@@ -131,5 +131,5 @@ base_ca: "{{ lookup('holdfast.platform.trusted_roots') }}"
 # Phase that the verb `rotate` carries out; playbooks/rotate.yml sets it.
 base_rotation_phase: "{{ rotation_phase | default('added') }}"
 
-# Whether the controller that is at work on one is known to be dead; `make rotate ARGS='-e rotate_take_over=true'` sets it.
+# Whether the controller that is at work on one is known to be dead; `holdfast rotate SECRET -e rotate_take_over=true` sets it.
 base_rotation_take_over: "{{ rotate_take_over | default(false) }}"

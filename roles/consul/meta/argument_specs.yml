@@ -174,7 +174,7 @@ argument_specs:
         type: str
         default: ''
       consul_remove_member:
-        description: Server that the verb remove takes out of the cluster, dead or alive; make remove HOST=x sets it.
+        description: Server that the verb remove takes out of the cluster, dead or alive; holdfast remove HOST sets it.
         type: str
         default: remove_host | default('')
       consul_remove_data:

@@ -59,7 +59,7 @@ consul_agent_gossip_key: "{{ lookup('holdfast.platform.secret', 'consul/gossip')
 
 # Removal
 # -------
-# Host whose agent `remove` takes out of the cluster, dead or alive; `make remove HOST=x` sets it.
+# Host whose agent `remove` takes out of the cluster, dead or alive; `holdfast remove HOST` sets it.
 consul_agent_remove_member: "{{ remove_host | default('') }}"
 
 # Rotation
@@ -67,5 +67,5 @@ consul_agent_remove_member: "{{ remove_host | default('') }}"
 # Phase that the verb `rotate` carries out; playbooks/rotate.yml sets it.
 consul_agent_rotation_phase: "{{ rotation_phase | default('added') }}"
 
-# Whether certificates that are old get their successors; `make rotate DUE=1` sets it.
+# Whether certificates that are old get their successors; `holdfast rotate --due` sets it.
 consul_agent_rotation_due: "{{ rotate_due | default(false) }}"

@@ -78,7 +78,7 @@ argument_specs:
         no_log: true
         default: lookup('holdfast.platform.secret', 'consul/gossip')
       consul_agent_remove_member:
-        description: Host whose agent `remove` takes out of the cluster, dead or alive; `make remove HOST=x` sets it.
+        description: Host whose agent `remove` takes out of the cluster, dead or alive; `holdfast remove HOST` sets it.
         type: str
         default: remove_host | default('')
       consul_agent_rotation_phase:

@@ -126,7 +126,7 @@ elasticsearch_backup_exclude: [holdfast-logs-short-*, holdfast-logs-long-*, hold
 # Restore
 # -------
 # Copy that the verb `restore` takes: its name, or a time (the newest copy before it); empty is the newest.
-# `make restore SERVICE=elasticsearch TO=x` sets it.
+# `holdfast restore elasticsearch --to TIME` sets it.
 elasticsearch_restore_time: ""
 
 # Indices and data streams that come back, also with `*`; an empty list means all that the cluster lacks.
@@ -144,7 +144,7 @@ elasticsearch_restore_global_state: auto
 
 # Removal
 # -------
-# Member that the verb `remove` takes out of the cluster, dead or alive; `make remove HOST=x` sets it.
+# Member that the verb `remove` takes out of the cluster, dead or alive; `holdfast remove HOST` sets it.
 elasticsearch_remove_member: "{{ remove_host | default('') }}"
 
 # Time for moving its shards to the other members, such as 10h; a bare number is in seconds.
@@ -155,10 +155,10 @@ elasticsearch_remove_drain: 3600
 # Phase that the verb `rotate` carries out; playbooks/rotate.yml sets it.
 elasticsearch_rotation_phase: "{{ rotation_phase | default('added') }}"
 
-# Whether the controller that is at work on one is known to be dead; `make rotate ARGS='-e rotate_take_over=true'` sets it.
+# Whether the controller that is at work on one is known to be dead; `holdfast rotate SECRET -e rotate_take_over=true` sets it.
 elasticsearch_rotation_take_over: "{{ rotate_take_over | default(false) }}"
 
-# Whether certificates that are old get their successors; `make rotate DUE=1` sets it.
+# Whether certificates that are old get their successors; `holdfast rotate --due` sets it.
 elasticsearch_rotation_due: "{{ rotate_due | default(false) }}"
 
 # Time for applications to switch to the new user, such as 10m; a bare number is in seconds. After it the rotation stops, and resumes when it is run again.

@@ -182,7 +182,7 @@ argument_specs:
           - holdfast-traces-*
       elasticsearch_restore_time:
         description: 'Copy that the verb `restore` takes: its name, or a time (the newest copy before it); empty is the newest.
-          `make restore SERVICE=elasticsearch TO=x` sets it.'
+          `holdfast restore elasticsearch --to TIME` sets it.'
         type: str
         default: ''
       elasticsearch_restore_indices:
@@ -209,7 +209,7 @@ argument_specs:
           - never
         default: auto
       elasticsearch_remove_member:
-        description: Member that the verb `remove` takes out of the cluster, dead or alive; `make remove HOST=x` sets it.
+        description: Member that the verb `remove` takes out of the cluster, dead or alive; `holdfast remove HOST` sets it.
         type: str
         default: remove_host | default('')
       elasticsearch_remove_drain:
@@ -227,12 +227,12 @@ argument_specs:
           - retired
         default: added
       elasticsearch_rotation_take_over:
-        description: Whether the controller that is at work on one is known to be dead; `make rotate ARGS='-e rotate_take_over=true'`
+        description: Whether the controller that is at work on one is known to be dead; `holdfast rotate SECRET -e rotate_take_over=true`
           sets it.
         type: bool
         default: false
       elasticsearch_rotation_due:
-        description: Whether certificates that are old get their successors; `make rotate DUE=1` sets it.
+        description: Whether certificates that are old get their successors; `holdfast rotate --due` sets it.
         type: bool
         default: false
       elasticsearch_rotation_drain:

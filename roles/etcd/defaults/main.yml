@@ -69,7 +69,7 @@ etcd_backup_keep: {hourly: 24, daily: 7, weekly: 4, monthly: 12}
 # Restore
 # -------
 # Copy that the verb `restore` takes: its id, or a time (the newest copy before it); empty is the newest.
-# `make restore SERVICE=etcd TO=x` sets it.
+# `holdfast restore etcd --to TIME` sets it.
 etcd_restore_time: ""
 
 # Keys that a restored cluster does not have, as shell patterns: they tell who may lead, and tell it of the copy's time.
@@ -81,15 +81,15 @@ etcd_restore_forget: "{{ etcd_users | map(attribute='forget', default=[]) | flat
 # Phase that the verb `rotate` carries out; playbooks/rotate.yml sets it.
 etcd_rotation_phase: "{{ rotation_phase | default('added') }}"
 
-# Whether the controller that is at work on one is known to be dead; `make rotate ARGS='-e rotate_take_over=true'` sets it.
+# Whether the controller that is at work on one is known to be dead; `holdfast rotate SECRET -e rotate_take_over=true` sets it.
 etcd_rotation_take_over: "{{ rotate_take_over | default(false) }}"
 
-# Whether certificates that are old get their successors; `make rotate DUE=1` sets it.
+# Whether certificates that are old get their successors; `holdfast rotate --due` sets it.
 etcd_rotation_due: "{{ rotate_due | default(false) }}"
 
 # Removal
 # -------
-# Member that the verb `remove` takes out of the cluster, dead or alive; `make remove HOST=x` sets it.
+# Member that the verb `remove` takes out of the cluster, dead or alive; `holdfast remove HOST` sets it.
 etcd_remove_member: "{{ remove_host | default('') }}"
 
 # Whether the removed member's data are deleted, too. They are kept otherwise.

@@ -122,7 +122,7 @@ argument_specs:
         type: bool
         default: false
       etcd_remove_member:
-        description: Member that the verb remove takes out of the cluster, dead or alive; make remove HOST=x sets it.
+        description: Member that the verb remove takes out of the cluster, dead or alive; holdfast remove HOST sets it.
         type: str
         default: remove_host | default('')
       etcd_remove_data:

@@ -115,7 +115,7 @@ kubernetes_backup_keep: {hourly: 24, daily: 7, weekly: 4, monthly: 12}
 # -------
 # Copy that the verb `restore` takes: its id, or a time (the newest copy before it); empty is the newest. The name of a control plane
 # takes none, and lets that one go on alone with its data, when etcd's quorum is lost for good.
-# `make restore SERVICE=kubernetes TO=x` sets it.
+# `holdfast restore kubernetes --to TIME` sets it.
 kubernetes_restore_time: ""
 
 # Upgrade
@@ -125,7 +125,7 @@ kubernetes_upgrade_workers: 1
 
 # Removal
 # -------
-# Node that the verb `remove` takes out of the cluster, dead or alive; `make remove HOST=x` sets it.
+# Node that the verb `remove` takes out of the cluster, dead or alive; `holdfast remove HOST` sets it.
 kubernetes_remove_node: "{{ remove_host | default('') }}"
 
 # Seconds until it has to be empty.

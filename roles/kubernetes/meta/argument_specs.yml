@@ -201,7 +201,7 @@ argument_specs:
         type: int
         default: 1
       kubernetes_remove_node:
-        description: Node that the verb remove takes out of the cluster, dead or alive; make remove HOST=x sets it.
+        description: Node that the verb remove takes out of the cluster, dead or alive; holdfast remove HOST sets it.
         type: str
         default: remove_host | default('')
       kubernetes_remove_timeout:

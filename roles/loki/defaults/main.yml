@@ -21,7 +21,7 @@ loki_settings: {}
 
 # Removal
 # -------
-# Member that `remove` takes out of the ring, dead or alive. `make remove HOST=x` sets it.
+# Member that `remove` takes out of the ring, dead or alive. `holdfast remove HOST` sets it.
 loki_remove_member: "{{ remove_host | default('') }}"
 
 # How long a running member may take to flush its logs to the storage, in seconds or with a unit such as 30m.

@@ -30,7 +30,7 @@ argument_specs:
         type: dict
         default: {}
       loki_remove_member:
-        description: Member that `remove` takes out of the ring, dead or alive. `make remove HOST=x` sets it.
+        description: Member that `remove` takes out of the ring, dead or alive. `holdfast remove HOST` sets it.
         type: str
         default: remove_host | default('')
       loki_remove_timeout:

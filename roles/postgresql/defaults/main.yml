@@ -202,10 +202,10 @@ postgresql_patroni_password: "{{ lookup('holdfast.platform.secret', 'postgresql/
 # Phase that the verb `rotate` carries out; playbooks/rotate.yml sets it.
 postgresql_rotation_phase: "{{ rotation_phase | default('added') }}"
 
-# Whether the controller that is at work on one is known to be dead; `make rotate ARGS='-e rotate_take_over=true'` sets it.
+# Whether the controller that is at work on one is known to be dead; `holdfast rotate SECRET -e rotate_take_over=true` sets it.
 postgresql_rotation_take_over: "{{ rotate_take_over | default(false) }}"
 
-# Whether certificates that are old get their successors; `make rotate DUE=1` sets it.
+# Whether certificates that are old get their successors; `holdfast rotate --due` sets it.
 postgresql_rotation_due: "{{ rotate_due | default(false) }}"
 
 # Seconds within which clients have to leave an old user; then the rotation stops, and goes on when it is run again.
@@ -213,7 +213,7 @@ postgresql_rotation_drain: 600
 
 # Removal and upgrade
 # -------------------
-# Member that the verb `remove` takes out of the cluster, dead or alive; `make remove HOST=x` sets it.
+# Member that the verb `remove` takes out of the cluster, dead or alive; `holdfast remove HOST` sets it.
 postgresql_remove_member: "{{ remove_host | default('') }}"
 
 # Whether the removed member's data are deleted, too. They are kept otherwise.

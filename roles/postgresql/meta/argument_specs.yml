@@ -21,7 +21,8 @@ argument_specs:
         type: int
         default: 17
       postgresql_packages:
-        description: Further packages on all members, such as those of extensions, postgresql-17-pgvector, and of locales, locales-all.
+        description: Further packages on all members, such as those of extensions, postgresql-17-pgvector, and of locales,
+          locales-all.
         type: list
         elements: str
         default: []
@@ -327,7 +328,7 @@ argument_specs:
         type: int
         default: 600
       postgresql_remove_member:
-        description: Member that the verb remove takes out of the cluster, dead or alive; make remove HOST=x sets it.
+        description: Member that the verb remove takes out of the cluster, dead or alive; holdfast remove HOST sets it.
         type: str
         default: remove_host | default('')
       postgresql_remove_data:

@@ -105,12 +105,12 @@ rabbitmq_backup_keep: {hourly: 24, daily: 7, weekly: 4, monthly: 12}
 # Restore
 # -------
 # Copy that the verb `restore` takes: its id, or a time (the newest copy before it); empty is the newest.
-# `make restore SERVICE=rabbitmq TO=x` sets it.
+# `holdfast restore rabbitmq --to TIME` sets it.
 rabbitmq_restore_time: ""
 
 # Removal
 # -------
-# Member that the verb `remove` takes out of the cluster, dead or alive; `make remove HOST=x` sets it.
+# Member that the verb `remove` takes out of the cluster, dead or alive; `holdfast remove HOST` sets it.
 rabbitmq_remove_member: "{{ remove_host | default('') }}"
 
 # Whether the removed member's data are deleted, too. They are kept otherwise.
@@ -121,10 +121,10 @@ rabbitmq_remove_data: false
 # Phase that the verb `rotate` carries out; playbooks/rotate.yml sets it.
 rabbitmq_rotation_phase: "{{ rotation_phase | default('added') }}"
 
-# Whether the controller that is at work on one is known to be dead; `make rotate ARGS='-e rotate_take_over=true'` sets it.
+# Whether the controller that is at work on one is known to be dead; `holdfast rotate SECRET -e rotate_take_over=true` sets it.
 rabbitmq_rotation_take_over: "{{ rotate_take_over | default(false) }}"
 
-# Whether certificates that are old get their successors; `make rotate DUE=1` sets it.
+# Whether certificates that are old get their successors; `holdfast rotate --due` sets it.
 rabbitmq_rotation_due: "{{ rotate_due | default(false) }}"
 
 # Time (seconds, or a duration such as 10m) within which applications have to switch to the new user; then the rotation stops, and goes on when it is run again.

@@ -151,7 +151,7 @@ argument_specs:
         type: str
         default: ''
       rabbitmq_remove_member:
-        description: Member that the verb remove takes out of the cluster, dead or alive; make remove HOST=x sets it.
+        description: Member that the verb remove takes out of the cluster, dead or alive; holdfast remove HOST sets it.
         type: str
         default: remove_host | default('')
       rabbitmq_remove_data:

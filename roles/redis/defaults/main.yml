@@ -116,12 +116,12 @@ redis_backup_keep: {hourly: 24, daily: 7, weekly: 4, monthly: 12}
 # Restore
 # -------
 # Copy that the verb `restore` takes: its id, or a time (the newest copy before it); empty is the newest.
-# `make restore SERVICE=redis TO=x` sets it.
+# `holdfast restore redis --to TIME` sets it.
 redis_restore_time: ""
 
 # Removal
 # -------
-# Member that the verb `remove` takes out of the cluster, dead or alive; `make remove HOST=x` sets it.
+# Member that the verb `remove` takes out of the cluster, dead or alive; `holdfast remove HOST` sets it.
 redis_remove_member: "{{ remove_host | default('') }}"
 
 # Whether the removed member's data are deleted, too. They are kept otherwise.
@@ -132,10 +132,10 @@ redis_remove_data: false
 # Phase that the verb `rotate` carries out; playbooks/rotate.yml sets it.
 redis_rotation_phase: "{{ rotation_phase | default('added') }}"
 
-# Whether the controller that is at work on one is known to be dead; `make rotate ARGS='-e rotate_take_over=true'` sets it.
+# Whether the controller that is at work on one is known to be dead; `holdfast rotate SECRET -e rotate_take_over=true` sets it.
 redis_rotation_take_over: "{{ rotate_take_over | default(false) }}"
 
-# Whether certificates that are old get their successors; `make rotate DUE=1` sets it.
+# Whether certificates that are old get their successors; `holdfast rotate --due` sets it.
 redis_rotation_due: "{{ rotate_due | default(false) }}"
 
 # Seconds within which programs have to give up connections from before they got the new value; then the rotation stops, and goes on when

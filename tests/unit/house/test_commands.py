@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What the docs let people type, in a checkout and for a site of their own."""
+"""What the docs let people type, as a `holdfast` command, a make target or a playbook."""
 
 from __future__ import annotations
 
@@ -10,12 +10,13 @@ import re
 import shlex
 from pathlib import Path
 
+import click
 import pytest
 from ansible.parsing.dataloader import DataLoader
 from ansible.template import is_trusted_as_template, trust_as_template
 
 from ansible_collections.holdfast.platform.plugins.plugin_utils._services import catalogue, plays
-from tests.typed import DOCS, ROOT, RUNBOOKS, made, run_by, shown, typed
+from tests.typed import DOCS, ROOT, RUNBOOKS, made, only_named, resolved, run_by, shown, typed
 
 PAGE = (ROOT / "docs/operations/commands.md").read_text(encoding="utf-8")
 ROWS = re.findall(r"^\| `holdfast (.+?)` \| `make (.+?)` \| `(ansible-playbook .+?)` \|$", PAGE, re.MULTILINE)
@@ -27,6 +28,8 @@ TARGETS = {
 NEED_A_VARIABLE = set(
     "connect drill reboot remove restart restore secrets-import secrets-move switchover upgrade".split()
 )
+#: Commands of `holdfast` that run no playbook.
+NO_PLAYBOOK = {"completion", "init", "lab", "schema", "validate"}
 
 
 def parsed(command: str) -> tuple[str, list[str], dict[str, str]]:
@@ -118,12 +121,42 @@ def test_every_command_of_the_docs_is_there() -> None:
     assert used <= said, f"commands.md does not say what these are elsewhere: {sorted(used - said)}"
 
 
+def playbook_call(words: list[str]) -> str:
+    """The call of ansible-playbook for arguments of `holdfast`, which must parse; empty where they run none."""
+    if words[0].startswith("-"):
+        return shown(words)
+    if only_named(words):
+        return ""
+    name, command, arguments = resolved(words)
+    if name.split()[0] in NO_PLAYBOOK:
+        command.make_context(name, arguments)
+        return ""
+    call = shown(words)
+    assert call, f"holdfast {shlex.join(words)} runs no playbook"
+    return call
+
+
+@pytest.mark.parametrize(
+    "line", ["deplyo", "lab kill", "lab cut-zone a --way up", "verify --tag redis", "restore --to 2026-11-21"]
+)
+def test_a_mistyped_command_is_noticed(line: str) -> None:
+    with pytest.raises((AssertionError, click.UsageError)):
+        playbook_call(line.split())
+
+
+@pytest.mark.parametrize("line", ["verify rediss", "deploy --tags rediss", "restore redis -e redis_restore_tmie=1"])
+def test_a_mistyped_name_is_noticed(line: str) -> None:
+    assert unknown(playbook_call(line.split()))
+
+
 @pytest.mark.parametrize("path", DOCS, ids=lambda path: str(path.relative_to(ROOT)))
 def test_every_command_of_the_docs_means_something(path: Path) -> None:
     own = set(re.findall(r"`inventories/\w+/roles/(\w+)/meta/service", path.read_text(encoding="utf-8")))
     for called, *words in typed(path):
         command = shlex.join([called, *words])
-        if called == "make":
+        if called == "holdfast":
+            command = playbook_call(words)
+        elif called == "make":
             settings = [word for word in words if re.match(r"[A-Z_]+=", word) and not word.startswith("LAB=")]
             for setting in settings:
                 others = [word for word in words if word != setting]
@@ -138,6 +171,9 @@ def test_every_command_of_the_docs_means_something(path: Path) -> None:
 
 
 @pytest.mark.parametrize("path", RUNBOOKS, ids=[path.name for path in RUNBOOKS])
-def test_runbooks_say_where_their_commands_are_explained(path: Path) -> None:
-    text = path.read_text(encoding="utf-8")
-    assert not re.search("(`|\\$ )make ", text) or "(commands.md)" in text
+def test_runbooks_need_make_only_for_a_lab(path: Path) -> None:
+    """An installed `holdfast` comes without the Makefile."""
+    targets = set(
+        re.findall(r"(?:`|\$ |^ *)make ([a-z][a-z-]*)(?= [A-Z]+=|`|$)", path.read_text(encoding="utf-8"), re.MULTILINE)
+    )
+    assert not targets & {make.split()[0] for _, make, _ in ROWS}
