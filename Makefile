@@ -32,7 +32,10 @@ home := $(or $(HOLDFAST_LAB_HOME),.lab)/$(LAB)
 raw := .venv/bin/holdfast --raw --yes
 mirror = ANSIBLE_LOCALHOST_WARNING=false $(raw) -i /dev/null mirror $(call word_of,$(NAMES)) $(call option,from,$(FROM))
 # What may be lost for good, by name: docs/operations/give-up.md; and whose data a site takes over: docs/operations/adopt.md
-holdfast = $(raw) -i $(if $(filter /%,$(SITE)),,inventories/)$(SITE) $(call option,confirm-data-loss,$(GIVE_UP)) $(call option,adopt,$(ADOPT))
+on_site = -i $(if $(filter /%,$(SITE)),,inventories/)$(SITE) $(call option,confirm-data-loss,$(GIVE_UP)) $(call option,adopt,$(ADOPT))
+holdfast = $(raw) $(on_site)
+# Reports keep the command's own output.
+report = .venv/bin/holdfast $(on_site)
 service = $(call word_of,$(SERVICE))
 where = $(call option,zone,$(ZONE)) $(call option,host,$(HOST))
 
@@ -63,7 +66,7 @@ lab-down: venv ## remove the lab
 
 .PHONY: status assess run check verify evidence
 status: venv ## health of every service, or of SERVICE=redis, on one screen; read-only
-	@$(holdfast) status $(service) -- $(ARGS)
+	@$(report) status $(service) -- $(ARGS)
 
 assess: venv ## what would a first run replace, close or found on these hosts, and what is in its way? read-only
 	@$(holdfast) assess -- $(ARGS)
@@ -91,10 +94,10 @@ backup: venv ## a copy of SERVICE=postgresql now, in every store; without SERVIC
 
 .PHONY: backup-list connect
 backup-list: venv ## the backups of SERVICE=postgresql, or of all, and the window that can be restored; read-only
-	@$(holdfast) backup list $(service) -- $(ARGS)
+	@$(report) backup list $(service) -- $(ARGS)
 
 connect: venv ## connection settings of SERVICE=postgresql for the user NAME=app_rw; SHOW_PASSWORD=1 adds the password
-	@$(holdfast) connect $(service) $(call option,user,$(NAME)) $(if $(SHOW_PASSWORD),--show-password) -- $(ARGS)
+	@$(report) connect $(service) $(call option,user,$(NAME)) $(if $(SHOW_PASSWORD),--show-password) -- $(ARGS)
 
 .PHONY: reboot restart switchover
 reboot: venv ## rolling reboot of ZONE=b, HOST=data-a1 or ALL=1; NEEDED=1 for only the hosts that need it

@@ -95,8 +95,8 @@ class ActionModule(MembersAction):
                 state = "has not rebooted" if now else "is still unreachable"
                 raise AnsibleActionFail(f"{self.target} {state} after {arguments['timeout']} s; check its console")
             time.sleep(2)
-        # sshd accepts logins before sudo and systemd are ready for a module.
-        while error := contact.execute(self, MODULE, {"step": "booted"}, self.variables, ATTEMPT)[1]:
+        # sshd accepts logins early, and the first connections may still be cut.
+        while error := contact.execute(self, "ansible.builtin.ping", {}, self.variables, ATTEMPT)[1]:
             if time.monotonic() > end:
                 raise AnsibleActionFail(f"{self.target} has not finished booting: {error}")
             time.sleep(2)

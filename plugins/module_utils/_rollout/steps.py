@@ -44,11 +44,6 @@ def _reboot(given: Given) -> Result:
     return {"changed": True, "leaders": host.take_down(guarded, schedule, given["timeout"])}
 
 
-def _booted(_given: Given) -> Result:
-    member.read_units(["multi-user.target"])
-    return {}
-
-
 def _restart(given: Given) -> Result:
     (own,) = given["members"]
     units = [unit.name for unit in members.units_of([own])[own["service"]]]
@@ -116,7 +111,6 @@ STEPS: dict[str, Callable[[Given], Result]] = {
     "enqueue": _enqueue,
     "check": _check,
     "reboot": _reboot,
-    "booted": _booted,
     "restart": _restart,
     "switchover": _switchover,
     "recover": _recover,

@@ -23,7 +23,7 @@ _ENDPOINT: dict[str, Any] = {
         "key": {"type": "path", "no_log": False},
     },
 }
-#: How a module is told about the members of its host; the fragment `members` documents it.
+#: The members of a host, as the action plugins describe them to their modules.
 OPTION: dict[str, Any] = {
     "type": "list",
     "elements": "dict",
@@ -43,7 +43,7 @@ Given = Mapping[str, Any]
 def expected(units: Sequence[member.Unit], *, optional: bool) -> list[member.Unit]:
     """Return the units that should run: the main one, and the others where they are enabled.
 
-    optional: the main unit is a guess, and counts only if it exists.
+    optional: the main unit counts only if it exists.
     """
     main = [unit for unit in units[:1] if not optional or unit.load != "not-found"]
     return [*main, *(unit for unit in units[1:] if unit.enabled == "enabled")]

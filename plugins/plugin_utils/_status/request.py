@@ -49,7 +49,8 @@ def members(
         {
             "service": service.name,
             "units": [f"{service.name}.service"] if service.units is None else list(service.units),
-            "optional": service.units is None,
+            # An agent such as the node exporter is on every host only at sites that have a use for it.
+            "optional": service.units is None or service.everywhere,
             "probe": endpoint(service, service.probe),
             "leader": endpoint(service, service.leader),
         }

@@ -98,7 +98,8 @@ def _facts(status: Entry) -> Iterator[tuple[str, str]]:
         return "; ".join(filter(None, [", ".join(known), rest and f"{otherwise}: {rest}"]))
 
     if backed_up := [one for one in status["services"] if one["backed_up"]]:
-        yield "Backups", ages("last_backup", "none on the reachable hosts")
+        partial = any(one["error"] for one in status["hosts"])
+        yield "Backups", ages("last_backup", "none on the reachable hosts" if partial else "none")
         yield "Restore tests", ages("last_restore_test", "never")
     if expiries := [
         (one["certificate_expires"], one["name"]) for one in status["services"] if one["certificate_expires"]

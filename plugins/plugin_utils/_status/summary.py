@@ -22,10 +22,8 @@ Entry = dict[str, Any]
 
 def member_state(result: Mapping[str, Any], service: str) -> str:
     """Return healthy, degraded, down or unreachable; empty when the host has nothing of the service to check."""
-    if service not in result["expected"] and service not in result["members"]:
-        return ""
-    if result["error"]:
-        return "unreachable"
+    if service not in result["members"]:
+        return "unreachable" if result["error"] and service in result["expected"] else ""
     report = result["members"][service]
     return "down" if not report["serving"] else "degraded" if report["problems"] else "healthy"
 
@@ -87,9 +85,9 @@ def _time(seconds: float | None) -> str | None:
 
 def _service(service: Service, survey: Survey, site: Mapping[str, Any]) -> Entry | None:
     members, now = _members(service.name, survey), site["now"]
-    if not members:
-        return None
     reports = [one["members"][service.name] for one in survey.values() if service.name in one["members"]]
+    if not members or (service.everywhere and not reports):
+        return None
     complete = survey.keys() >= set(site["carriers"][service.name])
     outage = _outage(service, members, reports, complete=complete)
     problems = [outage] if outage else []

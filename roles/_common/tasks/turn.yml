@@ -11,7 +11,8 @@
 - name: Perform the operation
   block:
     - name: Include the steps for {{ inventory_hostname }}
-      ansible.builtin.include_tasks: turn/{{ 'switchover' if turn_operation == 'switchover' else 'outage' }}.yml
+      ansible.builtin.include_tasks:
+        file: turn/{{ 'switchover' if turn_operation == 'switchover' else 'outage' }}.yml
   rescue:
     - name: Keep the cause of the failure
       ansible.builtin.set_fact:

@@ -57,6 +57,11 @@ def test_an_unreachable_host_without_services_degrades_the_site():
     assert summarize({**cluster("nginx", UP), "spare": host("a", "no response")})["state"] == "degraded"
 
 
+def test_an_agent_that_the_site_does_not_install_is_not_listed():
+    survey = {"db1": host("a", more={"expected": ["node_exporter"]}), "db2": host("b", "no response", node_exporter=UP)}
+    assert summarize(survey)["services"] == []
+
+
 def test_lag_comes_from_the_leader_or_from_positions():
     reports = Report(leader=True, position=50, lags={"db2": 7}), FOLLOWER, Report(leader=False, position=47)
     assert [one["lag"] for one in summarize(cluster("etcd", *reports))["services"][0]["members"]] == [None, 7, 3]
