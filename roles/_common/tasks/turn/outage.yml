@@ -51,6 +51,7 @@
       holdfast.platform.rollout:
         step: "{{ turn_operation }}"
         healthy: "{{ __common_turn.healthy }}"
+      register: __common_down
 
 - name: Bring the members back
   module_defaults:
@@ -79,3 +80,11 @@
     - name: Remove the pending turn from the host
       holdfast.platform.rollout:
         step: finish
+
+- name: Show the progress
+  ansible.builtin.debug:
+    msg: >-
+      {{ inventory_hostname }} is back ({{ turn_plan.hosts.index(inventory_hostname) + 1 }} of {{ turn_plan.hosts | length }}).
+      {{- (' New leaders: ' ~ __common_leaders | map('join', ' on ') | join(', ') ~ '.') if __common_leaders else '' }}
+  vars:
+    __common_leaders: "{{ __common_down.leaders | default({}) | dictsort }}"
