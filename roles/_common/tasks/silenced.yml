@@ -15,7 +15,7 @@
   delegate_to: "{{ item }}"
   loop: "{{ groups['alertmanager'] | default([]) | reject('equalto', remove_host | default('')) }}"
   loop_control: {break_when: not __common_told.unreachable | default(false)}
-  when: inventory_hostname == ansible_play_hosts[0]
+  when: inventory_hostname == ansible_play_batch[0]
   ignore_unreachable: true
   any_errors_fatal: false
   register: __common_told

@@ -77,6 +77,14 @@
         <<: *silence
         silenced_state: absent
 
+    # An alert that began during the outage fires until Prometheus has scraped the host again.
+    - name: Silence the host until its alerts have resolved
+      ansible.builtin.include_tasks: ../silenced.yml
+      vars:
+        <<: *silence
+        silenced_for: 2m
+        silenced_why: recovery
+
     - name: Remove the pending turn from the host
       holdfast.platform.rollout:
         step: finish
