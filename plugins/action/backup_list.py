@@ -16,7 +16,7 @@ from ansible_collections.holdfast.platform.plugins.plugin_utils._runs import con
 from ansible_collections.holdfast.platform.plugins.plugin_utils._services import backup_list, plays
 from ansible_collections.holdfast.platform.plugins.plugin_utils._status.action import MembersAction
 
-#: Seconds until a host counts as unreachable, and how many more a host that is alive gets for its repositories.
+#: Seconds until a host counts as unreachable, and seconds for it to read its repositories.
 REACH, READ = 10, 300
 
 
@@ -24,7 +24,7 @@ class ActionModule(MembersAction):
     """Action `holdfast.platform.backup_list`."""
 
     ARGUMENTS = {  # noqa: RUF012
-        "operation": {"type": "str", "choices": ["collect", "report"], "default": "collect"},
+        "operation": {"type": "str", "choices": ["locate", "collect", "report"], "required": True},
         "services": {"type": "list", "elements": "str", "default": []},
         "survey": {"type": "dict", "default": {}},
     }
@@ -33,8 +33,12 @@ class ActionModule(MembersAction):
         """Do what `operation` says."""
         plays.selected(given["services"], self.catalogue, "backup")
         only = self.selected(given["services"])
+        services = [one.name for one in self.services(self.target, only) if "backup" in one.verbs]
+        if given["operation"] == "locate":
+            clusters, error = self._execute("locate", services, REACH)
+            return {"changed": False, "host": {"clusters": clusters, "error": error}}
         if given["operation"] == "collect":
-            return self._collect([one.name for one in self.services(self.target, only) if "backup" in one.verbs])
+            return {"changed": False, "host": self._collect(services, given["survey"])}
         repositories = backup_list.merge(given["survey"])
         asked = {service for host in given["survey"].values() for service in host}
         unconfigured = sorted(asked - {one["service"] for one in repositories})
@@ -44,15 +48,17 @@ class ActionModule(MembersAction):
         result = {"repositories": repositories, "lines": lines}
         return result | result_file.deliver(result, self.variables, self._templar)
 
-    def _collect(self, services: list[str]) -> dict[str, Any]:
+    def _execute(self, operation: str, services: list[str], seconds: int) -> tuple[dict[str, Any], str]:
         if not services:
-            return {"changed": False, "round_trips": 0, "host": {}}
-        # First a call that returns at once: behind a jump host, a slow listing could not be told from a dead host.
-        error = contact.execute(self, "ansible.builtin.ping", {}, self.variables, REACH)[1]
-        if not error:
-            module = "holdfast.platform.backup_list"
-            result, error = contact.execute(self, module, {"services": services}, self.variables, READ)
-        if error:
-            unread = asdict(Repository("", error=f"{self.target}: {error}"))
-            return {"changed": False, "host": {service: [unread] for service in services}}
-        return {"changed": False, "round_trips": 2, "host": result["host"]}
+            return {}, ""
+        arguments = {"operation": operation, "services": services}
+        result, error = contact.execute(self, "holdfast.platform.backup_list", arguments, self.variables, seconds)
+        return result.get("host", {}), error
+
+    def _collect(self, services: list[str], located: Mapping[str, Any]) -> dict[str, Any]:
+        if not (error := located[self.target]["error"]):
+            services = backup_list.assigned(self.target, located)
+            found, error = self._execute("collect", services, READ)
+            if not error:
+                return found
+        return {service: [asdict(Repository("", error=f"{self.target}: {error}"))] for service in services}

@@ -63,7 +63,7 @@ class ActionModule(MembersAction):
                 member.update(self.guarded([member], lock=False)[0])
             except AnsibleError as error:  # such as a secret that no deployment has created yet
                 unasked[member["service"]] = f"cannot log in: {error}"
-        arguments = {"members": members, "timeout": max(timeout // 2, 1)}
+        arguments = {"members": members, "timeout": timeout}
         result, error_text = contact.execute(self, "holdfast.platform.status", arguments, self.variables, timeout)
         reports = result.get("members", {})
         for service in unasked.keys() & reports.keys():

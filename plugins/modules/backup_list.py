@@ -12,8 +12,9 @@ version_added: 0.2.0
 author:
   - Holdfast founders (@holdfast)
 description:
-  - With O(operation=collect) a host reads the backup repositories of its services. A host that does not respond, or a
-    repository that cannot be read, is reported as such and does not fail the task.
+  - With O(operation=locate) a host names the clusters whose backups it can read.
+  - With O(operation=collect) it reads them; a restic repository, which is costly to open, is read by one host only. A
+    host that does not respond, or a repository that cannot be read, is reported as such and does not fail the task.
   - With O(operation=report) the controller merges what the hosts read, and fails if no repository could be read. The
     result also goes to the file that the variable C(site_result_file) names.
 attributes:
@@ -27,31 +28,32 @@ options:
   operation:
     description: What to do.
     type: str
-    choices: [collect, report]
-    default: collect
+    choices: [locate, collect, report]
+    required: true
   services:
     description: Only these services, with each of their backups. By default a summary of all.
     type: list
     elements: str
     default: []
   survey:
-    description: The RV(host) of each host, by name.
+    description: The RV(host) of each host from the previous operation, by name.
     type: dict
     default: {}
 """
 
 EXAMPLES = r"""
-- name: Read the backup repositories of PostgreSQL
+- name: Find the hosts that can read the backups of PostgreSQL
   holdfast.platform.backup_list:
+    operation: locate
     services: [postgresql]
-  register: collected
+  register: located
 """
 
 RETURN = r"""
 host:
-  description: The repositories that one host read, by service.
+  description: The clusters that one host can read, or the repositories that it read, by service.
   type: dict
-  returned: with O(operation=collect)
+  returned: with O(operation=locate) and O(operation=collect)
 repositories:
   description: The repositories of the site with their backups, as C(holdfast backup list --json) prints them.
   type: list
@@ -64,7 +66,7 @@ lines:
   returned: with O(operation=report)
 """
 
-from concurrent.futures import ThreadPoolExecutor
+import os
 from dataclasses import asdict
 from typing import Any
 
@@ -85,12 +87,15 @@ def read(service: str) -> list[dict[str, Any]]:
 
 def main() -> None:
     module = AnsibleModule(
-        argument_spec={"services": {"type": "list", "elements": "str", "default": []}},
+        argument_spec={
+            "operation": {"type": "str", "choices": ["locate", "collect", "report"], "required": True},
+            "services": {"type": "list", "elements": "str", "default": []},
+        },
         supports_check_mode=True,
     )
-    services = module.params["services"]
-    with ThreadPoolExecutor() as pool:
-        module.exit_json(changed=False, host=dict(zip(services, pool.map(read, services))))
+    work = repository.restic_cluster if module.params["operation"] == "locate" else read
+    os.nice(19)  # the members of this host come first
+    module.exit_json(changed=False, host={service: work(service) for service in module.params["services"]})
 
 
 if __name__ == "__main__":

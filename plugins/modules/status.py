@@ -38,7 +38,7 @@ options:
   timeout:
     description:
       - Seconds until a host counts as unreachable. One whose SSH port accepts connections gets 30 more. Each member
-        has to respond within half of the timeout.
+        has to respond within the timeout, too.
     type: int
     default: 6
   survey:
@@ -104,7 +104,7 @@ from ansible_collections.holdfast.platform.plugins.module_utils._status import h
 
 def main() -> None:
     module = AnsibleModule(
-        argument_spec={"members": members.OPTION, "timeout": {"type": "int", "default": 3}},
+        argument_spec={"members": members.OPTION, "timeout": {"type": "int", "default": 6}},
         supports_check_mode=True,
     )
     given = module.params
@@ -116,7 +116,7 @@ def main() -> None:
         changed=False,
         members={service: asdict(report) for service, report in reports.items()},
         backups=host.backups(),
-        certificates=host.certificates(reports),
+        certificates=host.certificates(given["members"]),
         reboot=host.reboot_reason(),
         journal=journal.read(),
     )

@@ -425,6 +425,7 @@ class Lab:
         lines = [
             "",
             *(text.read_text().splitlines() if text.is_file() else []),
+            f"  {'make status':<40}every service on one screen",
             f"  {'make verify':<40}does every service work?",
             f"  {f'make ssh HOST={host}':<40}log in; `sudo -i` is allowed",
             f"  {f'make zone-kill ZONE={zone}':<40}the power of a zone fails; zone-heal brings it back",

@@ -66,7 +66,7 @@ def test_status_and_verify_say_that_the_site_serves_without_a_zone(holdfast: Hol
     try:
         eventually(lambda: holdfast.run("status").returncode == 1, 120, "new leaders are elected")
         screen = holdfast("status", code=1)
-        assert screen.startswith("Site full is degraded. Every service is serving; unreachable: zone b.\n")
+        assert screen.startswith("Site lab is degraded. Every service is serving; unreachable: zone b.\n")
         assert max(map(len, screen.splitlines())) <= 80
         verified = holdfast("verify", code=2)
         assert "Every service is serving; unreachable: zone b." in verified

@@ -33,9 +33,22 @@ class Repository:
     window: tuple[float, float] | None = None
 
 
+def _settings(service: str) -> Path:
+    return Path("/etc/holdfast/backup", service, "settings.json")
+
+
+def restic_cluster(service: str) -> str:
+    """Return what identifies a service's restic backups on this host; empty without readable settings."""
+    try:
+        settings = restic.load(str(_settings(service)))
+    except restic.BackupError:
+        return ""
+    return " ".join([settings.cluster, *sorted(settings.repositories.values())])
+
+
 def of_restic(service: str) -> list[Repository]:
     """List the repositories that a service has on this host. Raises BackupError."""
-    path = Path("/etc/holdfast/backup", service, "settings.json")
+    path = _settings(service)
     if not path.exists():
         return []
     settings = restic.load(str(path))

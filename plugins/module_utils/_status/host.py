@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import os
 import re
-from collections.abc import Iterable
+from collections.abc import Iterable, Mapping
 from contextlib import suppress
 from pathlib import Path
 from typing import Any
@@ -46,18 +46,25 @@ def backups(state: Path = Path("/var/lib/holdfast")) -> list[dict[str, Any]]:
     return found
 
 
-def certificates(services: Iterable[str], pki: Path = Path("/etc/holdfast/pki")) -> dict[str, float]:
-    """Return when each service's first certificate expires (epoch); 0 for a certificate that cannot be read."""
+def certificates(members: Iterable[Mapping[str, Any]], pki: Path = Path("/etc/holdfast/pki")) -> dict[str, float]:
+    """Return when each service's first certificate expires (epoch); 0 for a certificate that cannot be read.
+
+    A service that keeps its certificate elsewhere names it in its guard.
+    """
     found: dict[str, float] = {}
-    for service in services:
-        for path in (pki / service).glob("*.crt"):
-            if path.name != "ca.crt":
-                try:
-                    expires = ends.end(path)
-                except (ValueError, OSError):
-                    expires = 0
-                found[service] = min(expires, found.get(service, expires))
+    for member in members:
+        paths = {path for path in (pki / member["service"]).glob("*.crt") if path.name != "ca.crt"}
+        paths |= {Path(member["guard"]["access"]["certificate"])} if member["guard"] else set()
+        if expiries := [_expiry(path) for path in paths if path.exists()]:
+            found[member["service"]] = min(expiries)
     return found
+
+
+def _expiry(certificate: Path) -> float:
+    try:
+        return ends.end(certificate)
+    except (ValueError, OSError):
+        return 0
 
 
 def reboot_reason(root: Path = Path("/"), running: str = os.uname().release) -> str:

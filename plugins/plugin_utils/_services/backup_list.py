@@ -18,6 +18,19 @@ def _after(seconds: float) -> str:
     return human.timestamp(seconds + 1)
 
 
+def assigned(host: str, located: Mapping[str, Entry]) -> list[str]:
+    """Return the services whose backups a host reads. Of hosts with the same restic repositories the first does.
+
+    located: each host's `clusters`, an identity of the repositories by service, or empty where it is not known.
+    """
+    services = []
+    for service, cluster in located[host]["clusters"].items():
+        readers = sorted(name for name, one in located.items() if one["clusters"].get(service) == cluster)
+        if not cluster or readers[0] == host:
+            services.append(service)
+    return services
+
+
 def merge(survey: Mapping[str, Mapping[str, Sequence[Entry]]]) -> list[dict[str, Any]]:
     """Return each repository once, newest backup first. A member that could read it wins over one that could not."""
     best: dict[tuple[str, str, str], Entry] = {}

@@ -21,7 +21,7 @@ def example(template: Sequence[str], found: Mapping[str, Any]) -> str | None:
             for label, value in found["settings"].items()
         },
         "host": found["hosts"][0]["address"],
-        "hosts": ",".join(host["address"] for host in found["hosts"]),
+        "name": found["name"],
         "port": found["port"],
         "user": found["user"],
         "ca": found["ca_file"],
@@ -37,7 +37,7 @@ def lines(found: Mapping[str, Any]) -> list[str]:
     """Return a line for each setting."""
     hosts = [f"{host['address']} ({host['name']}, zone {host['zone']})" for host in found["hosts"]]
     rows = [("Hosts" if number == 0 else "", host) for number, host in enumerate(hosts)]
-    rows += [("DNS name", found["name"])] if found["name"] else []
+    rows += [("Name", f"{found['name']}, in the certificate of every member")] if found["name"] else []
     rows.append(("Ports", ", ".join(f"{number} ({name})" for name, number in found["ports"].items())))
     rows.append(("TLS CA", f"{found['ca_file']} on every host of the site"))
     for label, value in found["settings"].items():

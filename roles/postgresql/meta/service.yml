@@ -63,6 +63,6 @@ connect:
   ports: [leader, replicas]
   users: postgresql_roles
   settings: {databases: postgresql_databases}
-  example: [psql, "host={hosts} port={port} user={user} dbname={databases} sslmode=verify-full sslrootcert={ca}"]
+  example: [psql, "host={name} port={port} user={user} dbname={databases} sslmode=verify-full sslrootcert={ca}"]
 verbs: [main, verify, backup, restore, upgrade, remove, drill, rotate]
 hosts: {drill: "{{ drill_group | default('pool_spare') }}"}     # hosts that are no members

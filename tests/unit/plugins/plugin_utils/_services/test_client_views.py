@@ -43,6 +43,23 @@ def test_a_restore_to_a_listed_time_selects_that_backup():
 
 def test_the_example_keeps_a_name_as_one_argument():
     user = "o'neil $(id) {port}"
-    found = {"settings": {"vhosts": []}, "hosts": [{"address": "192.0.2.1"}], "port": 1, "user": user, "ca_file": "/ca"}
+    found = {
+        "settings": {"vhosts": []},
+        "hosts": [{"address": "192.0.2.1"}],
+        "port": 1,
+        "name": None,
+        "user": user,
+        "ca_file": "/ca",
+    }
     example = connection.example(["client", "{host}:{port}/{vhosts}", "{user}"], found)
     assert shlex.split(example) == ["client", "192.0.2.1:1/VHOSTS", user]
+
+
+def test_each_restic_repository_is_read_by_one_host():
+    located = {
+        "db1": {"clusters": {}},
+        "db2": {"clusters": {"etcd": "shared", "shop": "db2", "postgresql": ""}},
+        "db3": {"clusters": {"etcd": "shared", "shop": "db3", "postgresql": ""}},
+    }
+    found = [backup_list.assigned(host, located) for host in located]
+    assert found == [[], ["etcd", "shop", "postgresql"], ["shop", "postgresql"]]
