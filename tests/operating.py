@@ -45,7 +45,7 @@ class Holdfast:
         end = time.monotonic() + seconds
         while (done := self.run("status")).returncode:
             assert time.monotonic() < end, f"{done.stdout}\n{done.stderr}"
-            time.sleep(3)
+            time.sleep(10)  # a status costs the lab several seconds of CPU
 
     def boots(self) -> dict[str, int]:
         """Return how often each host has rebooted."""

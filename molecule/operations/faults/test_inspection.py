@@ -64,7 +64,7 @@ def test_backups_are_listed_while_postgresql_is_down(holdfast: Holdfast) -> None
 def test_status_and_verify_say_that_the_site_serves_without_a_zone(holdfast: Holdfast) -> None:
     holdfast.lab.lab.zone_kill("b")
     try:
-        eventually(lambda: holdfast.run("status").returncode == 1, 120, "new leaders are elected")
+        eventually(lambda: holdfast.run("status").returncode == 1, 120, "new leaders are elected", 10)
         screen = holdfast("status", code=1)
         assert screen.startswith("Site lab is degraded. Every service is serving; unreachable: zone b.\n")
         assert max(map(len, screen.splitlines())) <= 80
@@ -75,7 +75,7 @@ def test_status_and_verify_say_that_the_site_serves_without_a_zone(holdfast: Hol
         assert "data-a1 cannot go down: etcd is not serving on data-b1" in holdfast(
             "reboot", "--zone", "a", "--yes", code=2
         )
-        eventually(lambda: "HostDown" in holdfast.run("status").stdout, 300, "status shows the alert")
+        eventually(lambda: "HostDown" in holdfast.run("status").stdout, 300, "status shows the alert", 15)
     finally:
         holdfast.lab.lab.zone_heal("b")
     holdfast.await_healthy()
