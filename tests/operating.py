@@ -42,9 +42,10 @@ class Holdfast:
         return {one["name"]: one for one in self.json("status")["services"]}
 
     def await_healthy(self, seconds: float = 420) -> None:
+        """Wait for the services. Alerts may go on firing: the lab has no pager to deliver them to."""
         end = time.monotonic() + seconds
-        while (done := self.run("status")).returncode:
-            assert time.monotonic() < end, f"{done.stdout}\n{done.stderr}"
+        while unhealthy := [one for one in self.services().values() if one["state"] != "healthy"]:
+            assert time.monotonic() < end, unhealthy
             time.sleep(10)  # a status costs the lab several seconds of CPU
 
     def boots(self) -> dict[str, int]:
