@@ -17,14 +17,14 @@ from ansible_collections.holdfast.platform.plugins.plugin_utils._runs import (
     evidence,
     evidence_file,
     human,
-    payloads,
     result_file,
+    warm,
 )
 from ansible_collections.holdfast.platform.plugins.plugin_utils._status import request, screen, summary, unverifiable
 from ansible_collections.holdfast.platform.plugins.plugin_utils._status.action import MembersAction
 
-# Ansible imports this file before it forks. Packing the module again would take a fifth of the time of a status.
-payloads.carry()
+# Ansible imports this file before it forks. A status has no generated plays, whose lookup would do this.
+warm.caches()
 
 
 class ActionModule(MembersAction):

@@ -11,7 +11,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import TYPE_CHECKING, Any
 
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster import guard, guards, replicas
+from ansible_collections.holdfast.platform.plugins.module_utils._cluster import guard, guard_spec, guards, replicas
 from ansible_collections.holdfast.platform.plugins.module_utils._cluster.lock import Lock, Unlocked
 from ansible_collections.holdfast.platform.plugins.module_utils._etcd.client import Client, connected
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
@@ -19,37 +19,7 @@ from ansible_collections.holdfast.platform.plugins.module_utils._host.run import
 if TYPE_CHECKING:
     from ansible.module_utils.basic import AnsibleModule
 
-_ACCESS: dict[str, Any] = {
-    "ca": {"type": "path", "required": True},
-    "certificate": {"type": "path", "required": True},
-    "key": {"type": "path", "required": True, "no_log": False},
-    "user": {"type": "str", "default": ""},
-    "password": {"type": "str", "default": "", "no_log": True},
-}
-OPTION: dict[str, Any] = {
-    "type": "dict",
-    "options": {
-        "kind": {"type": "str", "required": True},
-        "name": {"type": "str", "required": True},
-        "members": {"type": "dict", "required": True},
-        "access": {"type": "dict", "required": True, "options": _ACCESS},
-        "lock": {
-            "type": "dict",
-            "options": {
-                **_ACCESS,
-                "endpoints": {"type": "list", "elements": "str", "required": True},
-                "prefix": {"type": "str", "required": True},
-            },
-        },
-        "controller": {"type": "str", "default": ""},
-        "lag": {"type": "int", "default": 16 * 1024 * 1024},
-        "sentinels": {"type": "dict", "default": {}},
-        "cluster": {"type": "str", "default": ""},
-        "zones": {"type": "dict", "default": {}},
-        "servers": {"type": "dict", "default": {}},
-        "program": {"type": "list", "elements": "str", "default": []},
-    },
-}
+OPTION = guard_spec.OPTION
 
 
 def etcd(given: Mapping[str, Any]) -> Client:

@@ -11,7 +11,7 @@ from collections.abc import Callable, Mapping, Sequence
 from dataclasses import replace
 from typing import Any
 
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster import guard_options, member, statuses
+from ansible_collections.holdfast.platform.plugins.module_utils._cluster import guard_spec, member, statuses
 from ansible_collections.holdfast.platform.plugins.module_utils._status.report import Report, down
 
 _ENDPOINT: dict[str, Any] = {
@@ -34,7 +34,7 @@ OPTION: dict[str, Any] = {
         "optional": {"type": "bool", "default": False},
         "probe": _ENDPOINT,
         "leader": _ENDPOINT,
-        "guard": guard_options.OPTION,
+        "guard": guard_spec.OPTION,
     },
 }
 Given = Mapping[str, Any]

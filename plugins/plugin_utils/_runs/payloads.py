@@ -17,7 +17,6 @@ import re
 import shutil
 import sys
 from contextlib import suppress
-from functools import cache
 from pathlib import Path
 
 from ansible import constants as C
@@ -27,7 +26,6 @@ COLLECTION = Path(__file__).resolve().parents[3]
 NAME = re.compile(r"ansible_collections\.holdfast\.platform\.[\w.]+-ZIP_[A-Z]+(-none)?")
 
 
-@cache
 def carry(collection: Path = COLLECTION) -> None:
     """Give this run the packages of earlier ones, and keep its own when it ends."""
     made, kept = Path(C.DEFAULT_LOCAL_TMP, "ansiballz_cache"), collection / ".cache/payloads" / _state(collection)

@@ -16,10 +16,16 @@ PLUGINS = Path(__file__).resolve().parents[2]
 
 
 @cache
-def up() -> None:
-    """Load what tasks use: plugins of this collection, filters, and the way to hosts."""
+def caches() -> None:
+    """Reuse the module payloads and compiled templates of earlier runs."""
     payloads.carry()
     templates.keep()
+
+
+@cache
+def up() -> None:
+    """Load what tasks use: plugins of this collection, filters, and the way to hosts."""
+    caches()
     settled.code()
     for kind, found in (("action", loader.action_loader), ("lookup", loader.lookup_loader)):
         for file in (PLUGINS / kind).glob("*.py"):

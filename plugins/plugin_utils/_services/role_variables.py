@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 from collections.abc import Container, Mapping
+from pathlib import Path
 from typing import Any
 
 from ansible_collections.holdfast.platform.plugins.plugin_utils._services.catalogue import Service
@@ -48,5 +49,10 @@ def public(service: Service, name: str, variables: Mapping[str, Any], templar: A
 def _scope(service: Service, variables: Mapping[str, Any], loader: Any) -> dict[str, Any]:
     """Return a host's variables between the role's defaults and its internal variables."""
     files = (service.directory / part / "main.yml" for part in ("defaults", "vars"))
-    given, own = (loader.load_from_file(str(one), trusted_as_template=True) if one.is_file() else {} for one in files)
-    return {**(given or {}), **variables, **(own or {})}
+    given, own = (_load(one, loader) for one in files)
+    return {**given, **variables, **own}
+
+
+def _load(file: Path, loader: Any) -> Mapping[str, Any]:
+    # `unsafe` skips a deep copy that costs more than parsing. Nothing here changes the values.
+    return (loader.load_from_file(str(file), unsafe=True, trusted_as_template=True) if file.is_file() else None) or {}
