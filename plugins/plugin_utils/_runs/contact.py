@@ -29,7 +29,7 @@ def reason(error: object) -> str:
     """Return the cause out of SSH's output, without the host's address, so that equal causes read the same."""
     text = str(error).removeprefix("Failed to connect to the host via ssh:").strip()
     last = text.splitlines()[-1] if text else "the connection was closed"
-    return re.sub(r"^ssh: connect to host \S+ port \d+: |^\S+@\S+: ", "SSH: ", last)
+    return re.sub(r".*ssh: connect to host \S+ port \d+: |^\S+@\S+: ", "SSH: ", last)
 
 
 def execute(
