@@ -75,7 +75,6 @@ def test_status_and_verify_say_that_the_site_serves_without_a_zone(holdfast: Hol
         assert "data-a1 cannot go down: etcd is not serving on data-b1" in holdfast(
             "reboot", "--zone", "a", "--yes", code=2
         )
-        eventually(lambda: "ZoneDown" in holdfast.run("status").stdout, 300, "status shows the alert", 15)
+        eventually(lambda: "ZoneDown" in holdfast("status", "alertmanager", code=1), 300, "status shows the alert", 5)
     finally:
         holdfast.lab.lab.zone_heal("b")
-    holdfast.await_healthy()

@@ -13,7 +13,7 @@
     services: ["{{ item.key }}"]
   delegate_to: "{{ item.value }}"
   loop: "{{ __common_turn.helpers | dict2items }}"
-  when: turn_operation == 'reboot'
+  when: turn_operation == 'reboot' and (__common_down is defined or __common_turn.done)
   register: __common_undone
   failed_when: false
 
@@ -22,4 +22,4 @@
     msg: "{{ __common_remaining }}"
   when: __common_remaining | length > 0
   vars:
-    __common_remaining: "{{ __common_undone.results | selectattr('msg', 'defined') | map(attribute='msg') }}"
+    __common_remaining: "{{ __common_undone.results | default([]) | selectattr('msg', 'defined') | map(attribute='msg') }}"
