@@ -82,6 +82,8 @@ def _headline(status: Entry) -> str:
         parts.append("every service is serving")
     if lost:
         parts.append(f"unreachable: {human.some([*(f'zone {zone}' for zone in zones), *hosts])}")
+    elif any(one["severity"] == "critical" for one in status["alerts"] or ()):
+        parts.append("critical alerts are firing")
     detail = "; ".join(parts)
     return f"Site {status['site']} is {status['state']}." + (f" {detail[0].upper()}{detail[1:]}." if detail else "")
 
