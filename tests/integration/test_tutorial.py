@@ -50,7 +50,7 @@ def prepare(lab: RunningLab, home: Path) -> None:
     for name in ("id_ed25519", "id_ed25519.pub"):
         shutil.copy(lab.lab.home / name, home / ".ssh")
     (home / ".gitconfig").write_text("[user]\nname = Ada\nemail = ada@example.org\n", encoding="utf-8")
-    subprocess.run(["git", "clone", "--quiet", "--no-local", "--depth=1", ROOT, home / "source"], check=True)
+    subprocess.run(["git", "clone", "--quiet", "--no-local", ROOT, home / "source"], check=True)
     subprocess.run(["chown", "-R", f"{UID}:{UID}", home], check=True)
 
 
