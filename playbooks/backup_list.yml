@@ -27,7 +27,8 @@
       holdfast.platform.backup_list:
         operation: report
         services: "{{ site_service | default([], true) }}"
-        survey: "{{ dict(ansible_play_hosts | zip(ansible_play_hosts | map('extract', hostvars, 'backup_list_collected') | map(attribute='host', default={}))) }}"
+        survey: >-
+          {{ dict(ansible_play_hosts | zip(ansible_play_hosts | map('extract', hostvars, 'backup_list_collected') | map(attribute='host', default={}))) }}
       run_once: true
       register: backup_list_reported
 

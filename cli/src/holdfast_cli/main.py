@@ -69,7 +69,7 @@ def holdfast() -> None:
     Exit codes: 0 success, 1 could not run, 2 a task failed, 4 a host was unreachable, 64 usage error, 77 not
     confirmed, 130 interrupted. `status` has its own.
     """
-    if os.environ.get("NO_COLOR"):
+    if os.environ.get("NO_COLOR") or os.environ.get("TERM") == "dumb":
         click.get_current_context().color = False
 
 

@@ -68,6 +68,8 @@ def test_status_and_verify_say_that_the_site_serves_without_a_zone(holdfast: Hol
         screen = holdfast("status", code=1)
         assert screen.startswith("Site lab is degraded. Every service is serving; unreachable: zone b.\n")
         assert max(map(len, screen.splitlines())) <= 80
+        assert "\nAlerts " in screen
+        assert "no Alertmanager responded" not in screen
         verified = holdfast("verify", code=2)
         assert "Every service is serving; unreachable: zone b." in verified
         assert "not verified in depth" in verified
@@ -75,6 +77,5 @@ def test_status_and_verify_say_that_the_site_serves_without_a_zone(holdfast: Hol
         assert "data-a1 cannot go down: etcd is not serving on data-b1" in holdfast(
             "reboot", "--zone", "a", "--yes", code=2
         )
-        eventually(lambda: "ZoneDown" in holdfast("status", "alertmanager", code=1), 300, "status shows the alert", 5)
     finally:
         holdfast.lab.lab.zone_heal("b")

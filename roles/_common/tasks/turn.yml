@@ -34,7 +34,5 @@
 
 - name: Stop the operation
   ansible.builtin.fail:
-    msg: >-
-      The {{ turn_operation }} stopped at {{ inventory_hostname }}. Fix the cause, then run the same command again
-      {{- ' to resume' if turn_operation != 'switchover' else '' }}.
+    msg: The {{ turn_operation }} stopped at {{ inventory_hostname }}. The same command resumes it.
   when: __common_cause is defined

@@ -47,7 +47,7 @@
       vars:
         switchover_to: ""
 
-    - name: "{{ turn_operation | capitalize }} {{ (__common_services + [inventory_hostname]) | join(' on ') }}"
+    - name: "{{ (turn_operation | capitalize) ~ ' ' ~ (__common_services + [inventory_hostname]) | join(' on ') }}"
       holdfast.platform.rollout:
         step: "{{ turn_operation }}"
         healthy: "{{ __common_turn.healthy }}"
