@@ -9,8 +9,7 @@ from collections.abc import Mapping
 from contextlib import suppress
 from typing import Any
 
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster.rest import AbsentError, FailedError
-from ansible_collections.holdfast.platform.plugins.module_utils._postgresql import guard as guards
+from ansible_collections.holdfast.platform.plugins.module_utils._cluster.rest import AbsentError, Client, FailedError
 from ansible_collections.holdfast.platform.plugins.module_utils._status.report import Report
 
 
@@ -32,7 +31,8 @@ def judge(own: Mapping[str, Any], cluster: Mapping[str, Any], limit: int) -> Rep
 
 def report(guard: Mapping[str, Any], _service: str) -> Report:
     """Ask the member. Raises AbsentError or FailedError."""
-    client, url = guards.client(guard), guard["members"][guard["name"]]
+    url = guard["members"][guard["name"]]
+    client = Client([url], ca_path=guard["access"]["ca"])  # reading needs no login
     own = client.request(url, "/patroni")
     found = judge(own, {}, guard["lag"])
     if found.leader:

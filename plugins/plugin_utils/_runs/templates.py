@@ -64,7 +64,7 @@ def keep(collection: Path = COLLECTION) -> None:
 
     def compile_(self: Any, source: Any, *args: Any, **options: Any) -> CodeType:
         origin = None if args or options or not isinstance(source, str) else Origin.get_tag(source)
-        if origin is None or ROLES not in str(origin.path):
+        if origin is None or not any(place in str(origin.path) for place in (ROLES, f"{collection}/roles/")):
             return compiled(self, source, *args, **options)
         now = context.current(optional=True)
         key = [

@@ -12,6 +12,9 @@ from ansible_collections.holdfast.platform.plugins.plugin_utils._services import
 from ansible_collections.holdfast.platform.plugins.plugin_utils._services.catalogue import Catalogue, Endpoint, Service
 from ansible_collections.holdfast.platform.plugins.plugin_utils._site.inventory import Inventory
 
+#: Keys of a guard that a status does not need, and that take time to evaluate.
+FOR_STOPPING = ("lock", "controller", "sentinels", "zones", "cluster", "program")
+
 
 def services_of(
     catalogue: Catalogue, inventory: Inventory, groups: Container[str], only: Container[str]
@@ -72,6 +75,6 @@ def with_guards(
     found = []
     for member in given:
         service = catalogue.service(member["service"])
-        guard = role_variables.read(service, "guard", variables, templar, loader, without=() if lock else ("lock",))
+        guard = role_variables.read(service, "guard", variables, templar, loader, without=() if lock else FOR_STOPPING)
         found.append({**member, "guard": guard or None})
     return found
