@@ -33,7 +33,7 @@ class ActionModule(MembersAction):
     ARGUMENTS = {  # noqa: RUF012
         "operation": {"type": "str", "choices": ["collect", "triage", "report"], "default": "collect"},
         "services": {"type": "list", "elements": "str", "default": []},
-        "timeout": {"type": "int", "default": 6},
+        "timeout": {"type": "int", "default": 5},
         "survey": {"type": "dict", "default": {}},
         "width": {"type": "int", "default": 80},
         "failures": {"type": "dict", "default": {}},

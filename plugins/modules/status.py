@@ -40,7 +40,7 @@ options:
       - Seconds until a host counts as unreachable. One whose SSH port accepts connections gets 30 more. Each member
         has to respond within the timeout, too.
     type: int
-    default: 6
+    default: 5
   survey:
     description: The RV(host) of each host, by name.
     type: dict
@@ -104,7 +104,7 @@ from ansible_collections.holdfast.platform.plugins.module_utils._status import h
 
 def main() -> None:
     module = AnsibleModule(
-        argument_spec={"members": members.OPTION, "timeout": {"type": "int", "default": 6}},
+        argument_spec={"members": members.OPTION, "timeout": {"type": "int", "default": 5}},
         supports_check_mode=True,
     )
     given = module.params
