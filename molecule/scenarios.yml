@@ -17,7 +17,7 @@ scenarios:
   logs: {minutes: 15, mirror: *logs}
   loki: {minutes: 13, mirror: [collector], vendor: loki}
   nginx: {minutes: 7}
-  operations: {mirror: *full}
+  operations: {minutes: 32, mirror: *full}
   prometheus: {minutes: 18}
   rabbitmq: {minutes: 15}
   rotation: {minutes: 19}
