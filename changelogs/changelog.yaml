@@ -2,102 +2,100 @@ ancestor: null
 releases:
   0.1.0:
     changes:
-      release_summary: 'The foundation: a site model with zones, transactional bundles
-        of configuration, secrets and certificates, and a PostgreSQL cluster that
-        survives the loss of a zone.'
+      release_summary: Initial release, with a multi-zone site model, transactional
+        configuration bundles, secret and certificate management, and a PostgreSQL
+        cluster that survives the loss of a zone.
     fragments:
     - 0001-foundation.yml
     modules:
     - description: Apply a role's configuration files as one transaction
       name: bundle
       namespace: ''
-    - description: Have the certificates of a service on a host
+    - description: Issue and renew a service's certificates on a host
       name: certificate
       namespace: ''
-    - description: Reconcile the users of an etcd cluster and switch authentication
-        on
+    - description: Manage etcd users and enable authentication
       name: etcd_auth
       namespace: ''
-    - description: Check an etcd cluster from one of its hosts
+    - description: Check the health of an etcd cluster
       name: etcd_health
       namespace: ''
-    - description: Let a host form an etcd cluster, or join the one that lives
+    - description: Bootstrap an etcd cluster or join an existing one
       name: etcd_member
       namespace: ''
-    - description: Check a host's foundation in one call
+    - description: Check the health of a host
       name: host_health
       namespace: ''
-    - description: Start, restart or reload one member of a service, and wait until
-        it serves
+    - description: Start, restart or reload a service member and wait until it is
+        ready
       name: member
       namespace: ''
     - description: Install a service's packages without starting the service
       name: packages
       namespace: ''
-    - description: Reconcile all of Patroni's dynamic configuration
+    - description: Manage Patroni's dynamic configuration
       name: patroni_config
       namespace: ''
-    - description: Check a PostgreSQL cluster as its clients see it
+    - description: Check the health of a PostgreSQL cluster as a client
       name: postgresql_health
       namespace: ''
-    - description: Reconcile databases, schemas, roles, grants and extensions of a
-        PostgreSQL cluster
+    - description: Manage PostgreSQL databases, schemas, roles, grants and extensions
       name: postgresql_state
       namespace: ''
-    - description: Make the secrets of the site that are missing
+    - description: Generate missing site secrets
       name: secrets
       namespace: ''
     plugins:
       callback:
-      - description: What a run does, and what each service of it cost
+      - description: Show run progress and timing per service
         name: progress
         namespace: null
       filter:
-      - description: The SSH key files of administrators, for a bundle
+      - description: Build administrators' SSH key files for a bundle
         name: authorized_keys
         namespace: null
-      - description: Addresses and networks by family
+      - description: Group addresses and networks by IP family
         name: by_family
         namespace: null
-      - description: The URLs of a service on its hosts
+      - description: Build a service's URLs from its hosts
         name: endpoints
         namespace: null
-      - description: Write the lines of pg\_hba.conf
+      - description: Render pg_hba.conf entries
         name: pg_hba
         namespace: null
-      - description: Hosts in turn over the zones
+      - description: Order hosts round-robin across zones
         name: spread
         namespace: null
-      - description: The zone that an address belongs to
+      - description: Find the zone of an address
         name: zone
         namespace: null
       inventory:
-      - description: Hosts, groups, addresses and ports of a site from one short file
+      - description: Build hosts, groups, addresses and ports from a site file
         name: site
         namespace: null
       lookup:
-      - description: The users that other services need at a service
+      - description: List the user accounts that other services need on a service
         name: clients
         namespace: null
-      - description: The connections that the current host has to accept
+      - description: List the inbound connections that the current host must allow
         name: flows
         namespace: null
-      - description: The packages that only a service's own upgrade may change
+      - description: List the packages that only a service upgrade may change
         name: guarded_packages
         namespace: null
-      - description: The hosts of a service, with address and zone
+      - description: List a service's hosts with their addresses and zones
         name: hosts
         namespace: null
-      - description: The names under which services are called, and who answers
+      - description: List service DNS names and the hosts that serve them
         name: names
         namespace: null
-      - description: The number of a service's port at this site
+      - description: Get a service's port number
         name: port
         namespace: null
-      - description: Read a secret of the site
+      - description: Read a site secret
         name: secret
         namespace: null
-      - description: The addresses that may connect to a port of a service
+      - description: List the addresses allowed to connect to a service port
         name: sources
         namespace: null
     release_date: '2026-11-21'

@@ -1,4 +1,4 @@
 ---
 release_summary: >-
-  The foundation: a site model with zones, transactional bundles of configuration, secrets and certificates,
+  Initial release, with a multi-zone site model, transactional configuration bundles, secret and certificate management,
   and a PostgreSQL cluster that survives the loss of a zone.

@@ -1,3 +1,0 @@
----
-bugfixes:
-  - lab - two labs that are started at the same moment no longer choose the same addresses.

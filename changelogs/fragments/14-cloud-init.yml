@@ -1,4 +1,0 @@
----
-bugfixes:
-  - >-
-    base - cloud-init leaves ``/etc/hosts`` and the host's name alone, whatever image or user data say.

@@ -1,3 +1,0 @@
----
-bugfixes:
-  - playbooks/drill.yml - check mode ended with a failure where it tells what was proven.

@@ -1,3 +1,0 @@
----
-minor_changes:
-  - base - ``verify`` names certificates that end soon.

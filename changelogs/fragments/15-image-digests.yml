@@ -1,3 +1,0 @@
----
-security_fixes:
-  - artifacts.lock.yml - ``images.<name>.digest`` pins what nodes pull from a registry.

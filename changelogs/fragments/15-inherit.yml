@@ -1,3 +1,0 @@
----
-bugfixes:
-  - postgresql_state - ``inherit`` of a role counts for the memberships that it has already, on PostgreSQL 16 and newer too.

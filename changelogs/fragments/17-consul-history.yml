@@ -1,3 +1,0 @@
----
-minor_changes:
-  - consul - the cluster remembers who has changed which keys, and when.

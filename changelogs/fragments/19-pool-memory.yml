@@ -1,3 +1,0 @@
----
-bugfixes:
-  - postgresql - PgBouncer no longer refuses the first client after an outage.
