@@ -242,7 +242,11 @@ bench: site ## what a site costs when nothing changes, and the same work done wi
 
 ## The checkout
 
-.PHONY: new-service specs venv clean
+.PHONY: docs new-service specs venv clean
+docs: venv ## build the documentation site into .cache/docs/html; a warning fails the build
+	@sphinx-build --quiet --fail-on-warning --conf-dir docs/sphinx --doctree-dir .cache/docs/doctrees $(ARGS) docs .cache/docs/html
+	@echo "Open .cache/docs/html/index.html"
+
 new-service: venv ## a role and its scenario that work as they are, NAME=shop, to make a service of
 	@.venv/bin/python -m tests.new_service $(call quoted,$(NAME))
 

@@ -3,12 +3,12 @@ namespace: holdfast
 name: platform
 version: 0.1.0
 readme: README.md
-description: A whole platform on bare-metal and VM fleets across failure zones, stood up and then kept
+description: Deploys and operates a highly available platform on bare-metal and VM fleets across failure zones
 authors:
   - The Holdfast founders
 license:
   - GPL-3.0-or-later
-tags: [infrastructure, database, postgresql, linux, security]
+tags: [infrastructure, database, monitoring, networking, linux, security, kubernetes, postgresql, redis, rabbitmq, elasticsearch, consul, kong, backup]
 dependencies: {}
 repository: https://example.org/holdfast/platform
 # The archive holds what a user runs; what belongs to the checkout, its tests and its labs stays here.
@@ -32,6 +32,9 @@ build_ignore:
   - cli
   - collections
   - dashboards.html
+  - docs/reference
+  - docs/sphinx
+  - "docs/*.rst"
   - inventories/*/evidence.jsonl*
   - inventories/*/secrets
   - inventories/full

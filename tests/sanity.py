@@ -26,7 +26,7 @@ CACHE = ROOT / ".cache" / "sanity"
 HOME = CACHE / "home"
 EXPORT = CACHE / "ansible_collections" / "holdfast" / "platform"
 # Not part of the archive: ruff checks it.
-NOT_SHIPPED = (".github/", "cli/", "collections/", "molecule/", "tests/")
+NOT_SHIPPED = (".github/", "cli/", "collections/", "docs/sphinx/", "molecule/", "tests/")
 # What is not held against us, with reasons. ansible-test wants one such file for each version of core.
 IGNORED = ROOT / "tests" / "sanity-ignore.txt"
 

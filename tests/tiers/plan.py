@@ -29,7 +29,8 @@ def lint() -> list[Step]:
 def without_lab() -> list[Step]:
     """All that needs no lab. Of the steps that run side by side, the longest start first."""
     with_ansible = steps.unit("unit, with Ansible", "-m", "ansible", append=True)
-    return [*fast(), with_ansible, steps.sanity(), steps.ansible_lint(), steps.yamllint(), steps.actionlint()]
+    shared = [steps.sanity(), steps.ansible_lint(), steps.docs(), steps.yamllint(), steps.actionlint()]
+    return [*fast(), with_ansible, *shared]
 
 
 def unit(arguments: Sequence[str], on: str = "") -> list[Step]:

@@ -84,6 +84,11 @@ def actionlint() -> Step:
     return Step("actionlint", [install, (str(program),)], shared=True, missing=missing)
 
 
+def docs() -> Step:
+    # Sphinx warns only about the pages that it reads, so it must not skip any.
+    return Step("docs", [("make", "docs", "ARGS=--fresh-env")], shared=True)
+
+
 def sanity(arguments: Sequence[str] = ()) -> Step:
     return Step("sanity", [(sys.executable, "-m", "tests.sanity", *arguments)], shared=True)
 
