@@ -17,7 +17,7 @@ import yaml
 from ansible_collections.holdfast.platform.plugins.plugin_utils._site import inputs
 
 ROOT = Path(__file__).parents[3]
-PAGES = [ROOT / "README.md", *sorted((ROOT / "docs").rglob("*.md")), *sorted((ROOT / "roles").glob("*/README.md"))]
+PAGES = sorted([*ROOT.glob("*.md"), *ROOT.glob("docs/**/*.md"), *ROOT.glob("roles/*/README.md")])
 # Variables that are no role's: of the site and of its secrets.
 OF_SITES = re.compile(r"site_|secrets_|ansible_|evidence_")
 
@@ -75,7 +75,7 @@ def test_examples_of_roles_work_alone(path: Path) -> None:
 
 def test_all_keys_of_a_descriptor_are_explained() -> None:
     schema = json.loads((ROOT / "plugins/plugin_utils/_site/schemas/service.json").read_text(encoding="utf-8"))
-    [explained] = [yaml.safe_load(block) for block in blocks(ROOT / "docs/architecture.md", "yaml")]
+    explained = re.findall(r"^\| `(\w+)` \|", prose(ROOT / "docs/descriptor.md"), re.MULTILINE)
     assert set(explained) == set(schema["properties"])
 
 
