@@ -1,9 +1,10 @@
-// Search ranking: a page whose title contains the query comes first, and design decisions come after the manual.
+// Search ranking: a manual page whose title contains the query comes first, and design decisions come after the manual.
 var Scorer = {
   score: ([page, title, anchor, _description, score]) => {
     const query = (new URLSearchParams(window.location.search).get("q") || "").toLowerCase().trim();
     if (page.startsWith("decisions/")) return score / 4;
-    return !anchor && title.toLowerCase().includes(query) ? score + 20 : score;
+    const byTitle = !anchor && !page.startsWith("reference/") && title.toLowerCase().includes(query);
+    return byTitle ? score + 20 : score;
   },
   // Sphinx's default weights, which a scorer has to repeat.
   objNameMatch: 11,
