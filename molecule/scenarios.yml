@@ -14,7 +14,7 @@ scenarios:
   kubernetes:
     minutes: 23
     mirror: &kubernetes [kubernetes, etcd, containerd, cni-plugins, coredns, flannel, kube-network-policies, metrics-server, pause]
-  kubernetes_operations: {mirror: *kubernetes}
+  kubernetes_operations: {minutes: 14, mirror: *kubernetes}
   logs: {minutes: 15, mirror: *logs}
   loki: {minutes: 13, mirror: [collector], vendor: loki}
   nginx: {minutes: 7}
