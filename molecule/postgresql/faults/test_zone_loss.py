@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import json
 import subprocess
+import time
 from collections.abc import Callable
 from pathlib import Path
 from random import Random
@@ -101,6 +102,35 @@ def test_a_lost_zone_loses_no_commit_verify_names_it_and_a_run_afterwards_change
     done = figures(lab, tmp_path)
     assert {name: item["changed"] for name, item in done.items() if item["changed"]} == {}
     assert service.leader() == seen["leader"], "neither the zone's return nor a run moves a leader"
+
+
+def test_a_failover_after_replicas_reconnected_does_not_wait_for_a_dead_backup_store(
+    lab: RunningLab, service: PostgreSQL
+) -> None:
+    """A replica runs restore_command whenever streaming ends, and cannot be promoted until that command returns."""
+    leader, store = service.leader(), "backup-a1"
+    replicas, fetching = [host for host in MEMBERS if host != leader], set()
+
+    def promoted() -> bool:
+        fetching.update(host for host in replicas if lab.run(host, "pgrep -f '[a]rchive-get' || true").strip())
+        return any(service.sql(host, "SELECT pg_is_in_recovery()").strip() == "f" for host in replicas)
+
+    # Without writes, the replicas ask for the same segment after both interruptions and in the failover.
+    service.sql(leader, "SELECT pg_switch_wal()")
+    lab.stop(store)
+    try:
+        for pause in (35, 20):
+            service.sql(leader, "SELECT pg_terminate_backend(pid) FROM pg_stat_replication")
+            time.sleep(pause)
+        lab.stop(leader)
+        try:
+            eventually(promoted, 180, "a replica is promoted")
+        finally:
+            lab.start(leader)
+    finally:
+        lab.start(store)
+    eventually(lambda: healthy(lab), 180, "everything is back in sync")
+    assert not fetching
 
 
 @pytest.mark.full
