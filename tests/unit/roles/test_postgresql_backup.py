@@ -252,13 +252,11 @@ def test_a_gap_in_the_archive(program: ModuleType, names: set[str], missing: set
 def test_a_standby_gets_from_the_stores_what_the_leader_can_not_give(program: ModuleType) -> None:
     """Each step: when it asks, for which segment, whether the stores are asked, and whether one has it."""
     steps = [
-        (0, 7, False, False),  # streaming has ended: a failover, most of the time
-        (10, 7, False, False),
+        *((now, 7, False, False) for now in range(0, 60, 5)),  # streaming has ended: a failover, most of the time
         (61, 7, True, True),  # nobody streams it
-        (62, 8, True, True),
-        (63, 9, True, False),  # the end of what is archived: the leader has the rest
-        (110, 9, True, False),
-        (125, 9, False, False),
+        (100, 8, True, True),  # the replay of a segment can take long
+        *((now, 9, True, False) for now in range(101, 120, 5)),  # the end of the archive: the leader has the rest
+        *((now, 9, False, False) for now in range(120, 180, 5)),
         (180, 9, True, False),
         (300, 9, False, False),  # long after
     ]
@@ -268,6 +266,21 @@ def test_a_standby_gets_from_the_stores_what_the_leader_can_not_give(program: Mo
         assert (found, now) == (asks, now)
         if there:
             state["got"] = True
+
+
+@pytest.mark.parametrize(
+    "times",
+    [
+        pytest.param([0, 2, 4, 62, 63, 64], id="a switchover, then a failover"),
+        pytest.param([0, 35, 67, 68], id="two reconnects, then a failover"),
+        pytest.param([0, *range(50, 70)], id="a reconnect, then a slow failover"),
+    ],
+)
+def test_a_standby_that_streamed_in_between_does_not_ask_the_stores(program: ModuleType, times: list[int]) -> None:
+    state: dict[str, Any] = {}
+    for now in times:
+        found, state = program.starving(state, 7, now)
+        assert (found, now) == (False, now)
 
 
 OLD, OURS = {"id": 1, "system-id": 77}, {"id": 2, "system-id": 88}

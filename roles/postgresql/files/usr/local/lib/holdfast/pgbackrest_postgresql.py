@@ -37,6 +37,8 @@ SEGMENT = re.compile(r"[0-9A-F]{24}")
 AGAIN = 600
 # Seconds that the leader gets to stream a segment before the stores are asked for it, and that a spell of asking lasts.
 PATIENCE = 60
+# A standby that cannot stream retries every wal_retrieve_retry_interval. After so many seconds of silence it streamed.
+STREAMED = 15
 # Segments of the timeline before that a new leader offers to the stores.
 OFFERED = 64
 
@@ -120,9 +122,11 @@ def starving(before: Mapping[str, Any], place: int, now: float) -> tuple[bool, d
     place: the segment's number; before: what was remembered, `got` when the one before came from a store. PostgreSQL
     asks here first whenever streaming ends. In a failover it would wait for stores that are down with the leader, so
     only who asks for the same one for a minute gets it here, and then every other minute, and all that follow it.
+    That minute must be uninterrupted: on a quiet cluster, unrelated reconnects ask for the same segment too.
     """
     follows = before.get("got") and place == before["place"] + 1
-    if now - before.get("last", 0) > PATIENCE or not (follows or place == before.get("place")):
+    silence = PATIENCE if follows else STREAMED
+    if now - before.get("last", 0) > silence or not (follows or place == before.get("place")):
         return False, {"place": place, "since": now, "last": now}
     waits = (now - before["since"]) % (2 * PATIENCE) >= PATIENCE
     return bool(follows or waits), {**before, "place": place, "last": now, "got": False}
@@ -336,6 +340,8 @@ def fetch(given: Mapping[str, Any], name: str, path: str) -> int:
             pgbackrest(ONE.format(store), given["stanza"], "--no-archive-async", "archive-get", name, path)
             write("fetch.json", json.dumps({**state, "last": time.time(), "got": True, "store": store}) + "\n")
             return 0
+    if asks:  # waiting for a store is not a sign that the standby streamed
+        write("fetch.json", json.dumps({**state, "last": time.time()}) + "\n")
     return 1
 
 
@@ -365,7 +371,7 @@ def refuse_stranger(given: Mapping[str, Any], held: Mapping[str, Any]) -> None:
         moment = time.strftime("%Y-%m-%d %H:%M UTC", time.gmtime(ended))
         raise Failed(
             f"it holds the copies of another cluster, the newest of {moment}, and takes none of this one; to begin "
-            f"anew beside them: make backup SERVICE=postgresql GIVE_UP=postgresql/{other}"
+            f"anew beside them: holdfast backup postgresql --confirm-data-loss postgresql/{other}"
         )
 
 
