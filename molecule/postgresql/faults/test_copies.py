@@ -11,7 +11,7 @@ import pytest
 
 from molecule.postgresql.faults.test_backup_store import hold, store_down, switch
 from molecule.postgresql.faults.test_restore import BACKUP, DATA, MEMBERS, SITE, VERIFY, restored, sql, whole
-from molecule.postgresql.tests.test_backup import as_postgres, report
+from molecule.postgresql.tests.test_backup import report
 from tests.integration.conftest import RunningLab
 from tests.integration.postgresql_client import Cluster
 from tests.waiting import eventually
@@ -80,17 +80,25 @@ def test_a_member_that_was_away_for_long_follows_again(lab: RunningLab, cluster:
     lab.run(away, "systemctl stop patroni")
     sql(lab, host, "CREATE TABLE IF NOT EXISTS app.copied (what text)")
     sql(lab, host, "INSERT INTO app.copied VALUES ('while it was away')")
-    # What Patroni does after half an hour: the place that the leader keeps for it is gone.
-    slot = away.replace("-", "_")
-    sql(lab, host, f"SELECT pg_drop_replication_slot('{slot}') FROM pg_replication_slots WHERE slot_name = '{slot}'")
-    before = as_postgres(lab, host, f"ls {DATA}/pg_wal | grep -E '^[0-9A-F]{{24}}$' | sort | head -1").strip()
+    needed = switch(lab, host)
     for _ in range(24):
         switch(lab, host)
-    for _ in range(2):
+
+    def removed() -> bool:
+        # Patroni drops an absent member's slot after half an hour. Until then it recreates it, at the last checkpoint.
+        slot = away.replace("-", "_")
+        sql(
+            lab,
+            host,
+            f"SELECT pg_drop_replication_slot(slot_name) FROM pg_replication_slots WHERE slot_name = '{slot}'",
+        )
         sql(lab, host, "CHECKPOINT")
-    eventually(lambda: before not in lab.run(host, f"ls {DATA}/pg_wal").split(), 120, "the leader gave up old WAL")
+        return needed not in lab.run(host, f"ls {DATA}/pg_wal").split()
+
+    eventually(removed, 120, "the leader removes the WAL that the replica needs")
     lab.run(away, "systemctl start patroni")
     whole(cluster)
+    assert f'restored log file "{needed}"' in lab.run(away, "journalctl -u patroni")
     assert "while it was away" in sql(lab, away, "SELECT what FROM app.copied")
 
 
