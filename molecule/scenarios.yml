@@ -22,7 +22,7 @@ scenarios:
   prometheus: {minutes: 18}
   rabbitmq: {minutes: 15}
   rotation: {minutes: 19}
-  shared_hosts: {mirror: *kubernetes}
+  shared_hosts: {minutes: 14, mirror: *kubernetes}
   site: {mirror: *full}
   site_faults: {mirror: *full}
   smoke: {minutes: 14}
