@@ -19,6 +19,7 @@ scenarios:
   loki: {minutes: 13, mirror: [collector], vendor: loki}
   nginx: {minutes: 7}
   operations: {minutes: 32, mirror: *full}
+  postgresql: {minutes: 20}
   prometheus: {minutes: 18}
   rabbitmq: {minutes: 15}
   rotation: {minutes: 19}
