@@ -81,7 +81,7 @@
     - name: Silence the host until its alerts have resolved
       ansible.builtin.include_tasks: ../silenced.yml
       vars:
-        <<: *silence
+        silenced_labels: "{{ __common_silenced }}"
         silenced_for: 2m
         silenced_why: recovery
 
