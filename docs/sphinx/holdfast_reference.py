@@ -19,6 +19,7 @@ from typing import Any
 import click
 import yaml
 from sphinx.application import Sphinx
+from sphinx.util import rst
 
 from holdfast_cli.options import Shared
 
@@ -31,11 +32,6 @@ UNWANTED = re.compile(r"^\.\. (?:contents::|note::\n +This [\w ]+ is part of the
 
 def heading(text: str, underline: str) -> str:
     return f"{text}\n{underline * len(text)}\n"
-
-
-def plain(text: str) -> str:
-    """Escape text, so that reStructuredText shows it as written."""
-    return "".join(f"\\{character}" if character in "\\*`_|" else character for character in " ".join(text.split()))
 
 
 def alerts(roles: Path) -> Iterator[str]:
@@ -79,7 +75,7 @@ def schema_page(file: Path, title: str, guide: str) -> Iterator[str]:
     yield f"Every key and the values it accepts. For an introduction, see :doc:`{guide}`.\n"
     yield ".. list-table::\n   :header-rows: 1\n\n   * - Key\n     - Value"
     for key, required, description in keys(schema, schema):
-        yield f"   * - ``{key}``{' (required)' if required else ''}\n     - {plain(description)}"
+        yield f"   * - ``{key}``{' (required)' if required else ''}\n     - {rst.escape(description)}"
 
 
 def commands() -> Iterator[str]:
