@@ -29,38 +29,41 @@ def _with(**parameters: Any) -> dict[str, Any]:
 
 
 @pytest.fixture
-def put_back(cluster: Cluster) -> Iterator[None]:
-    """Bring the configuration back after a test that changes it."""
+def restore_config(cluster: Cluster) -> Iterator[None]:
+    """Restore the base configuration after a test that changes it."""
     yield
     cluster.leader()
     cluster.reconcile(config=BASE)
 
 
-def test_nothing_to_do(cluster: Cluster) -> None:
+def test_same_configuration_in_any_spelling_changes_nothing(cluster: Cluster) -> None:
     cluster.unchanged(config=BASE)
-    spelled = _with(shared_buffers="32768kB", max_connections="50")
-    cluster.unchanged(config={**spelled, "synchronous_mode": "on"})
+    respelled = _with(shared_buffers="32768kB", max_connections="50")
+    cluster.unchanged(config={**respelled, "synchronous_mode": "on"})
 
 
-@pytest.mark.usefixtures("put_back")
-def test_check_mode_tells_what_a_run_does(cluster: Cluster) -> None:
-    wanted = {**_with(work_mem="8MB", log_min_duration_statement="1s"), "failsafe_mode": True}
-    predicted = cluster.reconcile("--check", "--diff", config=wanted)
+@pytest.mark.usefixtures("restore_config")
+def test_check_mode_predicts_the_diff_of_a_real_run(cluster: Cluster) -> None:
+    desired = {**_with(work_mem="8MB", log_min_duration_statement="1s"), "failsafe_mode": True}
+    predicted = cluster.reconcile("--check", "--diff", config=desired)
     assert cluster.request("/config") == BASE
-    done = cluster.reconcile("--diff", config=wanted)
-    assert predicted["diff"] == done["diff"]
+    applied = cluster.reconcile("--diff", config=desired)
+    assert predicted["diff"] == applied["diff"]
     for address in ("127.0.0.1", "127.0.0.2", "127.0.0.3"):
-        assert cluster.request("/config", address) == wanted, "every member shows it when the module returns"
+        assert cluster.request("/config", address) == desired, "every member has the change when the module returns"
     assert cluster.sql("SHOW work_mem") == "8MB"
-    cluster.unchanged(config=wanted)
+    cluster.unchanged(config=desired)
     removed = cluster.reconcile("--diff", config=BASE)
-    assert (removed["diff"]["before"], removed["diff"]["after"]) == (done["diff"]["after"], done["diff"]["before"])
+    assert (removed["diff"]["before"], removed["diff"]["after"]) == (
+        applied["diff"]["after"],
+        applied["diff"]["before"],
+    )
     assert cluster.request("/config") == BASE
     assert cluster.sql("SHOW work_mem") == "4MB"
 
 
-@pytest.mark.usefixtures("put_back")
-def test_what_others_own_stays(cluster: Cluster) -> None:
+@pytest.mark.usefixtures("restore_config")
+def test_undeclared_slots_and_pause_are_preserved(cluster: Cluster) -> None:
     slots = {"theirs": {"type": "physical"}, "ours": {"type": "physical"}}
     cluster.reconcile(config={**BASE, "slots": slots, "pause": True})
     cluster.unchanged(config=BASE)
@@ -71,8 +74,8 @@ def test_what_others_own_stays(cluster: Cluster) -> None:
     assert not cluster.request("/config")["slots"]
 
 
-@pytest.mark.usefixtures("put_back")
-def test_restarts_that_it_asks_for(cluster: Cluster) -> None:
+@pytest.mark.usefixtures("restore_config")
+def test_result_reports_restart_order_and_pending_members(cluster: Cluster) -> None:
     raised = cluster.reconcile(config=_with(max_connections=60))
     assert raised["restart"] == {"order": "standbys_first", "raised": ["max_connections"], "lowered": [], "other": []}
     assert raised["restart_required"] == ["m1", "m2", "m3"]
@@ -80,20 +83,20 @@ def test_restarts_that_it_asks_for(cluster: Cluster) -> None:
     assert lowered["restart"]["order"] == "primary_first"
 
 
-@pytest.mark.usefixtures("put_back")
-def test_a_member_is_down(cluster: Cluster) -> None:
+@pytest.mark.usefixtures("restore_config")
+def test_configuration_is_applied_while_a_member_is_down(cluster: Cluster) -> None:
     cluster.script("member 1 stop")
     try:
-        wanted = _with(work_mem="5MB")
-        done = cluster.reconcile(config=wanted)
-        assert done["url"] == "https://127.0.0.2:18008"
-        cluster.unchanged(config=wanted)
+        desired = _with(work_mem="5MB")
+        applied = cluster.reconcile(config=desired)
+        assert applied["url"] == "https://127.0.0.2:18008"
+        cluster.unchanged(config=desired)
     finally:
         cluster.script("member 1 start")
 
 
 @pytest.mark.parametrize(
-    ("variables", "words"),
+    ("variables", "fragments"),
     [
         ({"rest_password": "wrong"}, ["https://127.0.0.1:18008: HTTP 401"]),
         ({"ca": "/var/lib/holdfast-test-postgresql/tls/other.crt"}, ["TLS:", "https://127.0.0.3:18008"]),
@@ -101,14 +104,14 @@ def test_a_member_is_down(cluster: Cluster) -> None:
         ({"config": {**BASE, "postgresql": {"parameters": {"max_connections": 5}}}}, ["max_connections", "25 or more"]),
     ],
 )
-def test_refusals_change_nothing(cluster: Cluster, variables: dict[str, Any], words: list[str]) -> None:
+def test_refusals_change_nothing(cluster: Cluster, variables: dict[str, Any], fragments: list[str]) -> None:
     result = cluster.reconcile(fails=True, **{"config": _with(work_mem="9MB"), **variables})
-    for word in words:
-        assert word in result["msg"]
+    for fragment in fragments:
+        assert fragment in result["msg"]
     assert cluster.request("/config")["postgresql"] == BASE["postgresql"]
 
 
-def test_nothing_runs_yet(cluster: Cluster) -> None:
+def test_check_mode_works_before_the_cluster_exists(cluster: Cluster) -> None:
     fresh = {"urls": ["https://127.0.0.9:18008"], "ca": "/nowhere/ca.crt", "config": BASE}
     result = cluster.reconcile("--check", "--diff", **fresh)
     assert result["changed"]

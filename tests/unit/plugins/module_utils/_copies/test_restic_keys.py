@@ -21,7 +21,7 @@ SETTINGS = Settings(
 
 
 class Repository:
-    """A repository that knows passphrases by the ids of their keys, behind restic's command line."""
+    """A fake restic command line for a repository that maps key IDs to passphrases."""
 
     def __init__(self, *passphrases: str, there: bool = True):
         self.keys = {f"id{number}": passphrase for number, passphrase in enumerate(passphrases)}
@@ -32,22 +32,22 @@ class Repository:
     ) -> subprocess.CompletedProcess[str]:
         assert repository == "a"
         assert timeout
-        given = Path(settings.password_file).read_text(encoding="utf-8").strip()
-        words = [word for word in arguments if word != "--no-lock"]
-        done: Any = lambda status, out="", err="": subprocess.CompletedProcess([], status, out, err)  # noqa: E731
+        supplied = Path(settings.password_file).read_text(encoding="utf-8").strip()
+        argv = [argument for argument in arguments if argument != "--no-lock"]
+        completed: Any = lambda status, out="", err="": subprocess.CompletedProcess([], status, out, err)  # noqa: E731
         if not self.there:
-            return done(restic.NO_REPOSITORY)
-        mine = next((key for key, passphrase in self.keys.items() if passphrase == given), None)
-        if mine is None:
-            return done(12, "", "Fatal: wrong password or no key found")
-        if words[:2] == ["key", "add"]:
-            self.keys[f"id{len(self.keys) + 10}"] = Path(words[-1]).read_text(encoding="utf-8").strip()
-        elif words[:2] == ["key", "remove"]:
-            assert words[2] != mine  # restic refuses that too
-            del self.keys[words[2]]
-        elif words[:2] == ["key", "list"]:
-            return done(0, json.dumps([{"id": key, "current": key == mine} for key in self.keys]))
-        return done(0)
+            return completed(restic.NO_REPOSITORY)
+        current_key = next((key for key, passphrase in self.keys.items() if passphrase == supplied), None)
+        if current_key is None:
+            return completed(12, "", "Fatal: wrong password or no key found")
+        if argv[:2] == ["key", "add"]:
+            self.keys[f"id{len(self.keys) + 10}"] = Path(argv[-1]).read_text(encoding="utf-8").strip()
+        elif argv[:2] == ["key", "remove"]:
+            assert argv[2] != current_key  # restic refuses that too
+            del self.keys[argv[2]]
+        elif argv[:2] == ["key", "list"]:
+            return completed(0, json.dumps([{"id": key, "current": key == current_key} for key in self.keys]))
+        return completed(0)
 
 
 @pytest.mark.parametrize(
@@ -60,7 +60,7 @@ class Repository:
         (["new"], Wanted(["new"], ["old"]), False, ["new"]),
     ],
 )
-def test_what_opens_a_repository_is_what_is_wanted(
+def test_ensure_adds_wanted_passphrases_and_removes_retired_passphrases(
     monkeypatch: pytest.MonkeyPatch, there: list[str], wanted: Wanted, changed: bool, after: list[str]
 ) -> None:
     repository = Repository(*there)
@@ -72,7 +72,7 @@ def test_what_opens_a_repository_is_what_is_wanted(
     assert not list(problems(SETTINGS, "a", wanted))
 
 
-def test_a_repository_that_is_not_there_yet_gets_the_passphrase_of_its_first_copy(
+def test_uninitialized_repository_needs_no_key_change(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
     monkeypatch.setattr(restic, "restic", Repository(there=False))
@@ -80,7 +80,7 @@ def test_a_repository_that_is_not_there_yet_gets_the_passphrase_of_its_first_cop
     assert not list(problems(SETTINGS, "a", Wanted(["new"], ["old"])))
 
 
-def test_a_repository_that_nothing_opens_is_left_alone(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_repository_with_an_unknown_passphrase_is_reported(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(restic, "restic", Repository("lost"))
     with pytest.raises(BackupError, match="repository a: no passphrase of the secret opens it"):
         ensure(SETTINGS, "a", Wanted(["old", "new"]), check=False)
@@ -90,6 +90,6 @@ def test_a_repository_that_nothing_opens_is_left_alone(monkeypatch: pytest.Monke
     ]
 
 
-def test_restic_has_to_say_which_key_was_used() -> None:
+def test_key_list_without_a_current_key_is_an_error() -> None:
     with pytest.raises(BackupError, match="does not say which key"):
         restic_keys.current("[]")

@@ -12,7 +12,7 @@ LOGIN = Login("etcd at backup-a1", "10.77.1.51", 2222, "backup-etcd", "key", ("[
 
 
 @pytest.mark.parametrize(
-    ("status", "said", "refused"),
+    ("status", "stderr", "reason"),
     [
         (0, "", ""),
         (0, "Warning: something\n", ""),
@@ -28,13 +28,14 @@ LOGIN = Login("etcd at backup-a1", "10.77.1.51", 2222, "backup-etcd", "key", ("[
         ),
     ],
 )
-def test_what_ssh_says(status: int, said: str, refused: str) -> None:
-    assert judge(LOGIN, Done(status, "", said)) == refused
+def test_judge_extracts_the_refusal_reason_from_ssh_output(status: int, stderr: str, reason: str) -> None:
+    assert judge(LOGIN, Done(status, "", stderr)) == reason
 
 
 @pytest.mark.parametrize(
-    "said", ["", "ssh: connect to host 10.77.1.51 port 2222: Connection refused\r\n", "Load key: Permission denied\r\n"]
+    "stderr",
+    ["", "ssh: connect to host 10.77.1.51 port 2222: Connection refused\r\n", "Load key: Permission denied\r\n"],
 )
-def test_what_proves_nothing(said: str) -> None:
+def test_ssh_failure_that_is_not_a_login_refusal_raises(stderr: str) -> None:
     with pytest.raises(Failed, match="etcd at backup-a1: ssh ended with 255 and said: "):
-        judge(LOGIN, Done(255, "", said))
+        judge(LOGIN, Done(255, "", stderr))

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Which server is adopted, and what speaks against it."""
+"""Choosing the server to adopt, and the conditions that block adoption."""
 
 from __future__ import annotations
 
@@ -30,14 +30,14 @@ FACTS: dict[str, Any] = {
 }
 
 
-def test_servers_are_read_with_their_places() -> None:
+def test_parse_reads_status_data_directory_and_unit() -> None:
     old, shop, copy = adopt.parse(LISTING)
     assert (old.runs, shop.runs, copy.runs) == (False, True, True)
     assert shop.data == Path("/srv/shop data/17")
     assert shop.unit == "postgresql@17-main.service"
 
 
-def test_the_one_that_runs_is_meant() -> None:
+def test_choose_picks_the_running_server_or_the_only_server() -> None:
     old, shop = adopt.parse(LISTING)[:2]
     assert adopt.choose([old, shop], "17") == shop
     assert adopt.choose([old], "15") == old
@@ -51,13 +51,15 @@ def test_the_one_that_runs_is_meant() -> None:
         ((0,), "17", "postgresql_version: '15'"),
     ],
 )
-def test_who_is_meant_is_never_guessed(lines: tuple[int, ...], version: str, reason: str) -> None:
+def test_choose_refuses_no_server_several_servers_or_wrong_version(
+    lines: tuple[int, ...], version: str, reason: str
+) -> None:
     servers = adopt.parse(LISTING)
     with pytest.raises(Failed, match=reason):
         adopt.choose([servers[line] for line in lines], version)
 
 
-def test_a_server_as_its_package_makes_it_can_be_adopted() -> None:
+def test_server_with_package_defaults_can_be_adopted() -> None:
     assert adopt.reasons(FACTS, {}) == []
     assert adopt.warnings(FACTS) == []
 
@@ -76,22 +78,22 @@ def test_a_server_as_its_package_makes_it_can_be_adopted() -> None:
         ),
     ],
 )
-def test_what_would_be_lost_is_told_before(facts: dict[str, Any], reason: str) -> None:
-    (told,) = adopt.reasons({**FACTS, **facts}, {"shared_preload_libraries": "pgaudit"})
-    assert reason in told
+def test_adoption_blockers_are_reported(facts: dict[str, Any], reason: str) -> None:
+    (reported,) = adopt.reasons({**FACTS, **facts}, {"shared_preload_libraries": "pgaudit"})
+    assert reason in reported
 
 
-def test_members_have_what_the_databases_need() -> None:
+def test_locales_and_extensions_missing_on_members_are_reported() -> None:
     facts = {"locales": ["C", "de_DE.UTF-8", "sr_RS.UTF-8@latin"], "extensions": ["plpgsql", "vector"]}
     old = ["C", "C.utf8", "de_DE.utf8", "sr_RS.utf8@latin", "plpgsql", "vector"]
     members = {"a1": old, "b1": ["C", "plpgsql", "vector", "sr_RS.utf8@latin"], "c1": ["C", "plpgsql"]}
-    (told,) = adopt.lacking(facts, "a1", members)
-    assert "(b1: de_DE.utf8; c1: de_DE.utf8, sr_RS.utf8@latin, vector)" in told
+    (reported,) = adopt.lacking(facts, "a1", members)
+    assert "(b1: de_DE.utf8; c1: de_DE.utf8, sr_RS.utf8@latin, vector)" in reported
     assert adopt.lacking(facts, "a1", {"a1": old, "b1": old}) == []
     assert adopt.lacking(facts, "a1", {"a1": [], "b1": []}) == []  # check mode
 
 
-def test_settings_go_along_where_the_site_has_none() -> None:
+def test_settings_are_carried_over_unless_the_site_declares_them() -> None:
     settings = {"work_mem": "64MB", "max_connections": "500", "TimeZone": "Europe/Berlin", **FACTS["settings"]}
     kept = adopt.kept({**settings, "app.motto": "it's"}, {"MAX_CONNECTIONS": 200})
     assert kept == {"work_mem": "64MB", "TimeZone": "Etc/UTC", "app.motto": "it's"}
@@ -102,6 +104,6 @@ def test_settings_go_along_where_the_site_has_none() -> None:
     ]
 
 
-def test_others_are_told_what_changes_for_them() -> None:
-    told = adopt.warnings({**FACTS, "followers": ["10.0.0.7"], "slots": ["wal2json"], "md5": ["shop", "web"]})
-    assert [line.partition(": ")[2] for line in told] == ["10.0.0.7", "wal2json", "shop, web"]
+def test_warnings_list_replicas_slots_and_md5_roles() -> None:
+    reported = adopt.warnings({**FACTS, "followers": ["10.0.0.7"], "slots": ["wal2json"], "md5": ["shop", "web"]})
+    assert [line.partition(": ")[2] for line in reported] == ["10.0.0.7", "wal2json", "shop, web"]

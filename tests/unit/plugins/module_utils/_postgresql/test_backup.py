@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What counts as wrong about backups, and what a run of them came to."""
+"""Backup health checks, and the metrics of a backup run."""
 
 from __future__ import annotations
 
@@ -13,11 +13,11 @@ from ansible_collections.holdfast.platform.plugins.module_utils._postgresql impo
 
 NOW = 1_800_000_000.0
 HOUR = 3600
-WISH = rules.Wish(every=6 * HOUR, rpo=300)
+POLICY = rules.Wish(every=6 * HOUR, rpo=300)
 
 
-def full(hours: float, **changes: Any) -> dict[str, Any]:
-    """A full copy that was finished some hours ago."""
+def full_backup(hours: float, **changes: Any) -> dict[str, Any]:
+    """A full backup that finished the given number of hours ago."""
     stop = NOW - hours * HOUR
     return {
         "label": "20270115-080000F",
@@ -32,22 +32,24 @@ def report(stores: dict[str, Any], **changes: Any) -> dict[str, Any]:
     return {"now": NOW, "stores": stores, "missed": {}, "waiting": 0, "waiting_seconds": 0, **changes}
 
 
-GOOD = {"backups": [full(9), full(3)]}
+GOOD = {"backups": [full_backup(9), full_backup(3)]}
 
 
 @pytest.mark.parametrize(
-    ("given", "problems"),
+    ("backup_report", "problems"),
     [
-        pytest.param(report({"a": GOOD, "b": GOOD}), [], id="all is well"),
-        pytest.param(report({"a": {"backups": [full(7.9)]}}), [], id="late, within the slack"),
+        pytest.param(report({"a": GOOD, "b": GOOD}), [], id="healthy"),
+        pytest.param(report({"a": {"backups": [full_backup(7.9)]}}), [], id="late, within the grace period"),
         pytest.param(
-            report({"a": {"backups": [full(8.5)]}, "b": GOOD}),
+            report({"a": {"backups": [full_backup(8.5)]}, "b": GOOD}),
             ["the newest copy in store a is 8.5 h old, one is due every 6 h"],
-            id="missed",
+            id="backup overdue",
         ),
-        pytest.param(report({"a": {"backups": []}}), ["store a has no copy"], id="never"),
+        pytest.param(report({"a": {"backups": []}}), ["store a has no copy"], id="no backup"),
         pytest.param(
-            report({"a": {"backups": [full(1, type="incr")]}}), ["store a has no copy"], id="nothing but an increment"
+            report({"a": {"backups": [full_backup(1, type="incr")]}}),
+            ["store a has no copy"],
+            id="only an incremental backup",
         ),
         pytest.param(
             report({"a": {"error": "unable to connect"}, "b": GOOD}),
@@ -55,9 +57,9 @@ GOOD = {"backups": [full(9), full(3)]}
             id="one store down",
         ),
         pytest.param(
-            report({"a": {"backups": [full(1, error=True)]}}),
+            report({"a": {"backups": [full_backup(1, error=True)]}}),
             ["the newest copy in store a, 20270115-080000F, holds damaged pages"],
-            id="damaged pages",
+            id="corrupt pages",
         ),
         pytest.param(
             report({"a": GOOD}, missed={"a": {"since": 0, "file": "000000010000000000000005"}}),
@@ -65,7 +67,7 @@ GOOD = {"backups": [full(9), full(3)]}
                 "store a misses WAL from 000000010000000000000005 on (1970-01-01 00:00:00 UTC); "
                 "its next copy makes it whole"
             ],
-            id="a gap",
+            id="WAL gap in one store",
         ),
         pytest.param(
             report({"a": GOOD}, gap="000000010000000000000005"),
@@ -73,43 +75,48 @@ GOOD = {"backups": [full(9), full(3)]}
                 "no store has WAL segment 000000010000000000000005: no restore leads from a copy before it to a time "
                 "after it, until a copy is made behind it"
             ],
-            id="a gap in all stores",
+            id="WAL gap in all stores",
         ),
         pytest.param(
             report({"a": GOOD, "b": {"error": "down"}}, gap="000000070000000000000003"),
             ["store b: down"],
-            id="a gap, and a copy behind it",
+            id="WAL gap followed by a full backup",
         ),
-        pytest.param(report({"a": GOOD}, waiting=3, waiting_seconds=299), [], id="WAL on its way"),
+        pytest.param(report({"a": GOOD}, waiting=3, waiting_seconds=299), [], id="archive backlog within the RPO"),
         pytest.param(
             report({"a": GOOD}, waiting=9, waiting_seconds=301),
             ["9 WAL files wait to be archived, the oldest for 301 s"],
-            id="WAL stuck",
+            id="archive backlog exceeds the RPO",
         ),
     ],
 )
-def test_judgement(given: dict[str, Any], problems: list[str]) -> None:
-    assert rules.judge(WISH, given) == problems
+def test_judge_reports_backup_and_wal_archive_problems(backup_report: dict[str, Any], problems: list[str]) -> None:
+    assert rules.judge(POLICY, backup_report) == problems
 
 
 @pytest.mark.parametrize(
     ("stores", "reason"),
     [
-        pytest.param({"a": GOOD}, "", id="young"),
+        pytest.param({"a": GOOD}, "", id="recent backup"),
         pytest.param({"a": {"error": "down"}, "b": GOOD}, "", id="one store down"),
-        pytest.param({"a": {"backups": [full(30)]}, "b": GOOD}, "", id="one store left behind"),
+        pytest.param({"a": {"backups": [full_backup(30)]}, "b": GOOD}, "", id="one store outdated"),
         pytest.param({}, "no store has a sound copy", id="no store"),
-        pytest.param({"a": {"error": "down"}}, "no store has a sound copy", id="all down"),
-        pytest.param({"a": {"backups": [full(1, error=True)]}}, "no store has a sound copy", id="damaged"),
+        pytest.param({"a": {"error": "down"}}, "no store has a sound copy", id="all stores down"),
         pytest.param(
-            {"a": {"backups": [full(30), full(9)]}, "b": {"backups": [full(1, error=True), full(2, type="incr")]}},
+            {"a": {"backups": [full_backup(1, error=True)]}}, "no store has a sound copy", id="corrupt backup"
+        ),
+        pytest.param(
+            {
+                "a": {"backups": [full_backup(30), full_backup(9)]},
+                "b": {"backups": [full_backup(1, error=True), full_backup(2, type="incr")]},
+            },
             "the newest copy of all stores is 9.0 h old, one is due every 6 h",
-            id="old",
+            id="latest valid backup too old",
         ),
     ],
 )
-def test_a_way_back(stores: dict[str, Any], reason: str) -> None:
-    assert rules.way_back(WISH, report(stores)) == reason
+def test_rollback_needs_a_recent_valid_backup_in_any_store(stores: dict[str, Any], reason: str) -> None:
+    assert rules.way_back(POLICY, report(stores)) == reason
 
 
 @pytest.mark.parametrize(
@@ -121,13 +128,13 @@ def test_a_way_back(stores: dict[str, Any], reason: str) -> None:
         ({}, False),
     ],
 )
-def test_the_first_copy_of_a_new_cluster_is_awaited(stores: dict[str, Any], awaited: bool) -> None:
+def test_first_backup_is_awaited_while_a_reachable_store_is_empty(stores: dict[str, Any], awaited: bool) -> None:
     assert rules.first_awaited(report(stores)) is awaited
 
 
-def test_figures_of_a_run_that_one_store_missed() -> None:
-    copy = {"label": "20270115-080000F", "seconds": 4.25, "bytes": 1000, "stored_bytes": 100}
-    assert rules.figures({"stores": {"a": copy, "b": {"error": "down"}}}) == {
+def test_run_metrics_list_successful_and_failed_stores() -> None:
+    backup_result = {"label": "20270115-080000F", "seconds": 4.25, "bytes": 1000, "stored_bytes": 100}
+    assert rules.figures({"stores": {"a": backup_result, "b": {"error": "down"}}}) == {
         "label": "20270115-080000F",
         "seconds": 4.2,
         "bytes": 1000,
@@ -137,9 +144,9 @@ def test_figures_of_a_run_that_one_store_missed() -> None:
     }
 
 
-def answer(*stores: tuple[int, list[tuple[int, int]]]) -> list[dict[str, Any]]:
-    """What pgBackRest says of stores with such a status and copies (system, end)."""
-    systems = sorted({system for _, held in stores for system, _ in held})
+def pgbackrest_info(*stores: tuple[int, list[tuple[int, int]]]) -> list[dict[str, Any]]:
+    """Output of `pgbackrest info` for stores given as (status code, backups); a backup is (system ID, stop time)."""
+    systems = sorted({system for _, backups in stores for system, _ in backups})
     numbered = list(enumerate(stores, 1))
     return [
         {
@@ -151,25 +158,42 @@ def answer(*stores: tuple[int, list[tuple[int, int]]]) -> list[dict[str, Any]]:
             ],
             "backup": [
                 {"database": {"id": systems.index(system) + 1, "repo-key": key}, "timestamp": {"stop": stop}}
-                for key, (_, held) in numbered
-                for system, stop in held
+                for key, (_, backups) in numbered
+                for system, stop in backups
             ],
         }
     ]
 
 
 @pytest.mark.parametrize(
-    ("said", "names", "words"),
+    ("info", "names", "message"),
     [
         pytest.param([], [], "", id="no stanza"),
-        pytest.param(answer((1, []), (2, [])), [], "", id="new stores"),
-        pytest.param(answer((1, []), (99, [])), [], "", id="one that answers is enough"),
-        pytest.param(answer((99, []), (99, [])), ["postgresql/unseen"], "no backup store answers (code 99", id="none"),
-        pytest.param(answer((0, [(77, 0), (77, 86400)]), (99, [])), ["postgresql/77"], "1970-01-02 00:00", id="older"),
-        pytest.param(answer((0, [(77, 0), (88, 9)]), (0, [(88, 7)])), ["postgresql/88"], "", id="given up before"),
+        pytest.param(pgbackrest_info((1, []), (2, [])), [], "", id="new stores"),
+        pytest.param(pgbackrest_info((1, []), (99, [])), [], "", id="one reachable store is enough"),
+        pytest.param(
+            pgbackrest_info((99, []), (99, [])),
+            ["postgresql/unseen"],
+            "no backup store answers (code 99",
+            id="all stores down",
+        ),
+        pytest.param(
+            pgbackrest_info((0, [(77, 0), (77, 86400)]), (99, [])),
+            ["postgresql/77"],
+            "1970-01-02 00:00",
+            id="previous cluster",
+        ),
+        pytest.param(
+            pgbackrest_info((0, [(77, 0), (88, 9)]), (0, [(88, 7)])),
+            ["postgresql/88"],
+            "",
+            id="only the latest cluster",
+        ),
     ],
 )
-def test_what_a_new_cluster_would_leave_behind(said: list[dict[str, Any]], names: list[str], words: str) -> None:
-    losses = rules.left_behind(said)
+def test_bootstrap_check_reports_backups_of_a_previous_cluster(
+    info: list[dict[str, Any]], names: list[str], message: str
+) -> None:
+    losses = rules.left_behind(info)
     assert [loss.name for loss in losses] == names
-    assert words in "".join(loss.what for loss in losses)
+    assert message in "".join(loss.what for loss in losses)

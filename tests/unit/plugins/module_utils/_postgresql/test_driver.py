@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""How modules that work on a server end when something fails."""
+"""Error reporting of the modules that operate on a PostgreSQL server."""
 
 from __future__ import annotations
 
@@ -20,18 +20,18 @@ class Module:
 
 
 @pytest.mark.parametrize(
-    ("error", "said"),
+    ("error", "message"),
     [
         (Failed("no space"), "postgresql: no space"),
         (driver.Error("server closed\n"), "postgresql: the session broke off: server closed"),
     ],
 )
-def test_a_failure_ends_with_its_words(
-    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, error: Exception, said: str
+def test_error_fails_the_module_with_a_prefixed_message(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, error: Exception, message: str
 ) -> None:
     monkeypatch.chdir(tmp_path)
     module: Any = Module()
-    with pytest.raises(SystemExit) as ended, driver.telling(module):
+    with pytest.raises(SystemExit) as raised, driver.telling(module):
         assert Path.cwd() == Path("/")
         raise error
-    assert str(ended.value) == said
+    assert str(raised.value) == message

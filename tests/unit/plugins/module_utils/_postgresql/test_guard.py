@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The guard of PostgreSQL: cases of a cluster, and what follows from each (Patroni 4.0.7)."""
+"""The PostgreSQL guard: its decisions for each cluster state (Patroni 4.0.7)."""
 
 from __future__ import annotations
 
@@ -29,25 +29,25 @@ MB = 1024 * 1024
 A = Member("a", "leader", "running", timeline=3, position=100 * MB)
 B = Member("b", "quorum_standby", "running", streaming=True, timeline=3, position=100 * MB)
 C = replace(B, name="c")
-FINE = State({"a": A, "b": B, "c": C})
+HEALTHY = State({"a": A, "b": B, "c": C})
 
 
 def with_(*members: Member, **changes: Any) -> State:
-    return replace(FINE, members={**FINE.members, **{member.name: member for member in members}}, **changes)
+    return replace(HEALTHY, members={**HEALTHY.members, **{member.name: member for member in members}}, **changes)
 
 
-PLAIN = [replace(B, role="replica"), replace(C, role="replica")]
+ASYNC_REPLICAS = [replace(B, role="replica"), replace(C, role="replica")]
 
 
 @pytest.mark.parametrize(
     ("state", "name", "reasons"),
     [
-        (FINE, "a", []),
-        (FINE, "b", []),
+        (HEALTHY, "a", []),
+        (HEALTHY, "b", []),
         (with_(replace(C, error="refused")), "b", ["c is down: refused"]),
-        pytest.param(with_(replace(C, error="refused")), "c", [], id="itself is down"),
-        pytest.param(with_(replace(C, state="stopped")), "c", [], id="its PostgreSQL is down"),
-        pytest.param(with_(replace(A, state="starting")), "a", [], id="a leader that does not run"),
+        pytest.param(with_(replace(C, error="refused")), "c", [], id="the member to stop is down"),
+        pytest.param(with_(replace(C, state="stopped")), "c", [], id="PostgreSQL is stopped on the member to stop"),
+        pytest.param(with_(replace(A, state="starting")), "a", [], id="the leader to stop is not running"),
         (with_(replace(C, state="starting")), "b", ["c is starting, not running"]),
         (with_(replace(C, streaming=False)), "b", ["c does not stream"]),
         (with_(replace(C, timeline=2)), "b", ["c is on timeline 2, the leader on 3"]),
@@ -66,11 +66,11 @@ PLAIN = [replace(B, role="replica"), replace(C, role="replica")]
         (with_(Member("d", state="running")), "b", ["d is not in the cluster (it is down, or never joined)"]),
         (with_(pause=True), "b", ["Patroni is paused: nobody takes over when the leader dies"]),
         (with_(error="HTTP 502"), "b", ["the cluster can't be read: HTTP 502"]),
-        (with_(*PLAIN), "b", ["there is no synchronous standby: a commit is on one member only"]),
-        (with_(*PLAIN, synchronous=False), "b", []),
-        (with_(*PLAIN, synchronous=False), "a", []),
+        (with_(*ASYNC_REPLICAS), "b", ["there is no synchronous standby: a commit is on one member only"]),
+        (with_(*ASYNC_REPLICAS, synchronous=False), "b", []),
+        (with_(*ASYNC_REPLICAS, synchronous=False), "a", []),
         (
-            with_(*PLAIN),
+            with_(*ASYNC_REPLICAS),
             "a",
             [
                 "there is no synchronous standby: a commit is on one member only",
@@ -81,7 +81,7 @@ PLAIN = [replace(B, role="replica"), replace(C, role="replica")]
             with_(replace(B, failover=False), replace(C, failover=False)),
             "a",
             ["a leads, and no standby could take over"],
-            id="standbys that may not lead",
+            id="all standbys are tagged nofailover",
         ),
         pytest.param(
             with_(replace(A, role="replica", streaming=True)),
@@ -90,8 +90,8 @@ PLAIN = [replace(B, role="replica"), replace(C, role="replica")]
             id="no leader",
         ),
         (State({"a": A}), "a", []),
-        pytest.param(State({"a": A, "b": B}), "b", [], id="the standby of two"),
-        pytest.param(State({"a": A, "b": B}), "a", [], id="the leader of two"),
+        pytest.param(State({"a": A, "b": B}), "b", [], id="standby of a two-member cluster"),
+        pytest.param(State({"a": A, "b": B}), "a", [], id="leader of a two-member cluster"),
         pytest.param(
             State({"a": A, "b": replace(B, error="refused")}),
             "a",
@@ -100,18 +100,18 @@ PLAIN = [replace(B, role="replica"), replace(C, role="replica")]
                 "there is no synchronous standby: a commit is on one member only",
                 "a leads, and no standby could take over",
             ],
-            id="all reasons are told",
+            id="all reasons are reported",
         ),
     ],
 )
-def test_reasons(state: State, name: str, reasons: list[str]) -> None:
+def test_guard_lists_the_reasons_not_to_stop_a_member(state: State, name: str, reasons: list[str]) -> None:
     assert state.reasons(name) == reasons
 
 
 @pytest.mark.parametrize(
     ("state", "successor"),
     [
-        (FINE, "b"),
+        (HEALTHY, "b"),
         (with_(replace(B, position=99 * MB)), "c"),
         (with_(replace(B, pending_restart=True)), "c"),
         (with_(replace(B, pending_restart=True), replace(C, position=99 * MB)), "c"),
@@ -121,23 +121,23 @@ def test_reasons(state: State, name: str, reasons: list[str]) -> None:
         (with_(replace(B, error="refused"), replace(C, streaming=False)), ""),
     ],
 )
-def test_who_takes_over(state: State, successor: str) -> None:
+def test_switchover_candidate_is_the_best_eligible_standby(state: State, successor: str) -> None:
     assert state.leads("a")
     assert state.successor("a") == successor
 
 
 @pytest.mark.parametrize(
-    ("state", "lacks"),
+    ("state", "unmet"),
     [
-        (FINE, []),
+        (HEALTHY, []),
         (with_(replace(B, error="refused")), ["b is down: refused", "1 of 2 synchronous standbys are back"]),
         (with_(replace(B, role="replica")), ["1 of 2 synchronous standbys are back"]),
         (with_(replace(B, role="replica"), synchronous=False), []),
         (with_(error="HTTP 503"), ["HTTP 503"]),
     ],
 )
-def test_what_a_member_lacks(state: State, lacks: list[str]) -> None:
-    assert state.missing("b", FINE) == lacks
+def test_missing_lists_unmet_conditions_for_a_member_to_rejoin(state: State, unmet: list[str]) -> None:
+    assert state.missing("b", HEALTHY) == unmet
 
 
 CLUSTER = {
@@ -147,7 +147,7 @@ CLUSTER = {
         {"name": "c", "role": "replica", "state": "streaming"},
     ]
 }
-OWN = {
+MEMBER_STATUS = {
     "a": {"state": "running", "role": "primary", "timeline": 3, "xlog": {"location": 900}},
     "b": {
         "state": "running",
@@ -162,8 +162,8 @@ OWN = {
 }
 
 
-def test_two_views_become_one() -> None:
-    assert merge(by_address(CLUSTER, {}, OWN), OWN) == {
+def test_merge_combines_cluster_view_and_member_status() -> None:
+    assert merge(by_address(CLUSTER, {}, MEMBER_STATUS), MEMBER_STATUS) == {
         "a": Member("a", "leader", "running", timeline=3, position=900),
         "b": Member(
             "b",
@@ -182,18 +182,18 @@ def test_two_views_become_one() -> None:
     }
 
 
-def test_an_older_patroni_tells_streaming_in_the_clusters_view_only() -> None:
-    answers = {"c": {"state": "running"}}
-    assert merge(by_address(CLUSTER, {}, answers), answers)["c"].streaming
+def test_older_patroni_reports_streaming_only_in_the_cluster_view() -> None:
+    responses = {"c": {"state": "running"}}
+    assert merge(by_address(CLUSTER, {}, responses), responses)["c"].streaming
 
 
-class Told(Client):
-    """Members as they answer; a POST is kept, and answered with `outcome`."""
+class FakeClient(Client):
+    """A client with canned member responses. A POST is recorded, and raises `outcome` if that is set."""
 
-    def __init__(self, cluster: Any, own: dict[str, Any], outcome: Exception | None = None) -> None:
-        super().__init__(list(own))
-        self.answers = {**{(url, "/patroni"): answer for url, answer in own.items()}}
-        self.answers |= {(url, "/cluster"): cluster for url in own} | {(url, "/config"): {} for url in own}
+    def __init__(self, cluster: Any, statuses: dict[str, Any], outcome: Exception | None = None) -> None:
+        super().__init__(list(statuses))
+        self.answers = {**{(url, "/patroni"): response for url, response in statuses.items()}}
+        self.answers |= {(url, "/cluster"): cluster for url in statuses} | {(url, "/config"): {} for url in statuses}
         self.outcome = outcome
         self.asked: list[tuple[str, str, object]] = []
 
@@ -206,26 +206,29 @@ class Told(Client):
         return self.answers[url, path]
 
 
-def _renamed(*restarted: str) -> tuple[Told, Adapter]:
-    """Hosts db1, db2, db3 became pg1, pg2, pg3; Patroni of those restarted knows it, the old names still stand."""
+def _renamed(*restarted: str) -> tuple[FakeClient, Adapter]:
+    """Hosts db1, db2, db3 were renamed to pg1, pg2, pg3.
+
+    Patroni uses the new name only on restarted members. The old names are still listed in the cluster.
+    """
     urls = {f"pg{i}": f"https://10.0.0.{i}:8008" for i in "123"}
-    members, own = [], {}
+    members, statuses = [], {}
     for name, url in urls.items():
-        old, leads = name.replace("pg", "db"), name == "pg1"
-        state = {"state": "running" if leads else "streaming", "api_url": f"{url}/patroni", "timeline": 1}
-        members.append({"name": old, "role": "leader" if leads else "quorum_standby", **state})
+        old, is_leader = name.replace("pg", "db"), name == "pg1"
+        state = {"state": "running" if is_leader else "streaming", "api_url": f"{url}/patroni", "timeline": 1}
+        members.append({"name": old, "role": "leader" if is_leader else "quorum_standby", **state})
         if name in restarted:
             members[-1] |= {"role": "replica", "state": "stopped"}
             members.append({"name": name, "role": "quorum_standby", **state})
-        xlog = {"location": 9} if leads else {"replayed_location": 9}
-        own[url] = {"state": "running", "timeline": 1, "xlog": xlog, "patroni": {"name": members[-1]["name"]}}
-        own[url] |= {} if leads else {"replication_state": "streaming"}
-    client = Told({"members": members}, own)
+        xlog = {"location": 9} if is_leader else {"replayed_location": 9}
+        statuses[url] = {"state": "running", "timeline": 1, "xlog": xlog, "patroni": {"name": members[-1]["name"]}}
+        statuses[url] |= {} if is_leader else {"replication_state": "streaming"}
+    client = FakeClient({"members": members}, statuses)
     return client, Adapter(client, urls, 16 * MB)
 
 
 @pytest.mark.parametrize("restarted", [(), ("pg2",), ("pg2", "pg3")])
-def test_hosts_with_new_names_are_the_members_at_their_addresses(restarted: tuple[str, ...]) -> None:
+def test_renamed_hosts_are_matched_to_members_by_address(restarted: tuple[str, ...]) -> None:
     client, adapter = _renamed(*restarted)
     state = adapter.load()
     assert sorted(state.members) == ["pg1", "pg2", "pg3"]
@@ -248,8 +251,8 @@ def test_hosts_with_new_names_are_the_members_at_their_addresses(restarted: tupl
         (AbsentError("https://a: Connection refused"), True),
     ],
 )
-def test_a_switchover_that_goes_on_is_none_that_failed(outcome: Exception | None, refused: bool) -> None:
-    adapter = Adapter(Told({}, {"https://a": {}}, outcome), {"a": "https://a"}, 1)
+def test_switchover_with_unknown_outcome_is_not_a_failure(outcome: Exception | None, refused: bool) -> None:
+    adapter = Adapter(FakeClient({}, {"https://a": {}}, outcome), {"a": "https://a"}, 1)
     if refused:
         with pytest.raises(Failed, match="did not carry out /switchover"):
             adapter.hand_over("a", "b")

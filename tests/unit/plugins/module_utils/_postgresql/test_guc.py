@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Cases for the values of settings."""
+"""Comparing, parsing and rendering the values of PostgreSQL settings."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ from ansible_collections.holdfast.platform.plugins.module_utils._postgresql impo
 
 
 @pytest.mark.parametrize(
-    ("one", "other", "same"),
+    ("left", "right", "same"),
     [
         (True, "on", True),
         ("TRUE", "yes", True),
@@ -41,13 +41,13 @@ from ansible_collections.holdfast.platform.plugins.module_utils._postgresql impo
         ("-1", -1, True),
     ],
 )
-def test_same(one: object, other: object, same: bool) -> None:
-    assert guc.same(one, other) is same
-    assert guc.same(other, one) is same
+def test_same_compares_values_across_spellings_and_units(left: object, right: object, same: bool) -> None:
+    assert guc.same(left, right) is same
+    assert guc.same(right, left) is same
 
 
 @pytest.mark.parametrize(
-    ("one", "other", "unit", "same"),
+    ("left", "right", "unit", "same"),
     [
         (250, "250ms", "ms", True),
         ("250", "1s", "ms", False),
@@ -57,19 +57,19 @@ def test_same(one: object, other: object, same: bool) -> None:
         (7, "7", "", True),
     ],
 )
-def test_a_bare_number_has_the_unit_of_its_setting(one: object, other: object, unit: str, same: bool) -> None:
-    assert guc.same(one, other, unit) is same
-    assert guc.same(other, one, unit) is same
+def test_a_bare_number_has_the_unit_of_its_setting(left: object, right: object, unit: str, same: bool) -> None:
+    assert guc.same(left, right, unit) is same
+    assert guc.same(right, left, unit) is same
 
 
 @pytest.mark.parametrize(
     ("value", "amount"),
     [("1kB", 1024), ("1ms", 1000), (7, 7), ("1.5", Fraction(3, 2)), (True, 1), ("off", 0), ("replica", None)],
 )
-def test_number(value: object, amount: int | Fraction | None) -> None:
+def test_number_converts_a_value_to_its_base_unit(value: object, amount: int | Fraction | None) -> None:
     assert guc.number(value) == amount
 
 
 @pytest.mark.parametrize(("value", "text"), [(True, "on"), (False, "off"), (5, "5"), ("1min", "1min")])
-def test_render(value: object, text: str) -> None:
+def test_render_formats_a_value_as_a_setting_string(value: object, text: str) -> None:
     assert guc.render(value) == text

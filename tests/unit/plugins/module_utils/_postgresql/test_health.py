@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What counts as wrong with a Patroni cluster and with a client's way to it, and the words for it."""
+"""Health checks of a Patroni cluster and of client connections to it, and their messages."""
 
 from __future__ import annotations
 
@@ -29,7 +29,7 @@ LEADER = {
 
 
 def standby(name: str, **changes: Any) -> dict[str, Any]:
-    """Return a healthy standby as Patroni 4.1 tells of it, with changes; None takes a key out."""
+    """Return a healthy standby as Patroni 4.1 reports it, with overrides; None removes a key."""
     member = LEADER | {
         "name": name,
         "role": "replica",
@@ -45,7 +45,7 @@ def standby(name: str, **changes: Any) -> dict[str, Any]:
 
 
 def cluster(*, a: dict[str, Any] | None = None, b: dict[str, Any] | None = None, **more: Any) -> dict[str, Any]:
-    """Return an answer to GET /cluster with changed members a and b."""
+    """Return a response to GET /cluster with overrides for members a and b."""
     members = [
         {**LEADER, **(a or {})},
         standby("data-b1", **({"role": "quorum_standby"} | (b or {}))),
@@ -55,11 +55,11 @@ def cluster(*, a: dict[str, Any] | None = None, b: dict[str, Any] | None = None,
 
 
 @pytest.mark.parametrize(
-    ("answer", "problems"),
+    ("response", "problems"),
     [
         pytest.param(cluster(), [], id="healthy"),
-        pytest.param(cluster(b={"role": "sync_standby"}), [], id="synchronous by name"),
-        pytest.param(cluster(b={"lag": 16 * 1024 * 1024}), [], id="a little behind"),
+        pytest.param(cluster(b={"role": "sync_standby"}), [], id="sync_standby role"),
+        pytest.param(cluster(b={"lag": 16 * 1024 * 1024}), [], id="lag at the limit"),
         pytest.param(
             cluster(a={"role": "standby_leader", "state": "streaming"}), [], id="the leader of a standby cluster"
         ),
@@ -91,12 +91,12 @@ def cluster(*, a: dict[str, Any] | None = None, b: dict[str, Any] | None = None,
             id="a standby that is down",
         ),
         pytest.param(
-            cluster(b={"state": "running"}), ["data-b1 is running, not streaming"], id="a standby that does not follow"
+            cluster(b={"state": "running"}), ["data-b1 is running, not streaming"], id="a standby that is not streaming"
         ),
         pytest.param(
             cluster(b={"state": "in archive recovery"}),
             ["data-b1 is in archive recovery, not streaming"],
-            id="a standby that reads the archive",
+            id="a standby in archive recovery",
         ),
         pytest.param(
             cluster(b={"state": None, "lag": None}), ["data-b1 is in no known state, not streaming"], id="no state"
@@ -104,7 +104,9 @@ def cluster(*, a: dict[str, Any] | None = None, b: dict[str, Any] | None = None,
         pytest.param(
             cluster(b={"timeline": 2}), ["data-b1 is on timeline 2, the leader on 3"], id="on another timeline"
         ),
-        pytest.param(cluster(b={"lag": 16 * 1024 * 1024 + 1}), ["data-b1 lags by 16777217 bytes"], id="too far behind"),
+        pytest.param(
+            cluster(b={"lag": 16 * 1024 * 1024 + 1}), ["data-b1 lags by 16777217 bytes"], id="lag over the limit"
+        ),
         pytest.param(
             cluster(
                 b={
@@ -113,22 +115,22 @@ def cluster(*, a: dict[str, Any] | None = None, b: dict[str, Any] | None = None,
                 }
             ),
             ["data-b1 has to be restarted for parameters that were changed"],
-            id="waits for a restart",
+            id="pending restart",
         ),
         pytest.param(
             cluster(members=[LEADER, standby("data-b1", role="sync_standby")]),
             ["data-c1 is not a member of the cluster (it is down, or never joined)"],
-            id="one is missing",
+            id="a missing member",
         ),
         pytest.param(
             cluster(members=[*cluster()["members"], standby("data-d1")]),
             ["data-d1 is a member, and nobody declared it"],
-            id="a stranger",
+            id="an undeclared member",
         ),
         pytest.param(
             cluster(b={"role": "replica"}),
             ["no synchronous standby: a commit is on one member only"],
-            id="nobody is synchronous",
+            id="no synchronous standby",
         ),
         pytest.param(cluster(pause=True), ["Patroni is paused: nobody takes over when the leader dies"], id="paused"),
         pytest.param(
@@ -138,16 +140,18 @@ def cluster(*, a: dict[str, Any] | None = None, b: dict[str, Any] | None = None,
                 *(f"{name} is not a member of the cluster (it is down, or never joined)" for name in NAMES),
                 "no synchronous standby: a commit is on one member only",
             ],
-            id="an empty answer",
+            id="an empty response",
         ),
     ],
 )
-def test_judge_cluster(answer: dict[str, Any], problems: list[str]) -> None:
-    assert judge_cluster(Wish(NAMES, synchronous=True), answer) == problems
+def test_judge_cluster_reports_leader_member_and_replication_problems(
+    response: dict[str, Any], problems: list[str]
+) -> None:
+    assert judge_cluster(Wish(NAMES, synchronous=True), response) == problems
 
 
 @pytest.mark.parametrize(
-    ("wish", "answer", "problems"),
+    ("declared", "response", "problems"),
     [
         pytest.param(Wish(NAMES, synchronous=False), cluster(b={"role": "replica"}), [], id="asynchronous on purpose"),
         pytest.param(Wish(("data-a1",), synchronous=True), {"members": [LEADER]}, [], id="one member only"),
@@ -155,29 +159,31 @@ def test_judge_cluster(answer: dict[str, Any], problems: list[str]) -> None:
             Wish(NAMES, synchronous=True, lag=10),
             cluster(b={"lag": 11}),
             ["data-b1 lags by 11 bytes"],
-            id="a smaller lag",
+            id="a lower lag limit",
         ),
     ],
 )
-def test_judge_cluster_by_what_was_declared(wish: Wish, answer: dict[str, Any], problems: list[str]) -> None:
-    assert judge_cluster(wish, answer) == problems
+def test_judge_cluster_uses_declared_members_sync_mode_and_lag_limit(
+    declared: Wish, response: dict[str, Any], problems: list[str]
+) -> None:
+    assert judge_cluster(declared, response) == problems
 
 
-def test_settings_are_compared_as_the_server_does() -> None:
-    seen = Seen(
+def test_settings_are_compared_in_the_units_of_the_server() -> None:
+    observed = Seen(
         False,
         {"shared_buffers": "1GB", "log_min_duration_statement": "250ms", "wal_log_hints": "on"},
         {"shared_buffers": "8kB", "log_min_duration_statement": "ms"},
     )
-    wished = {"shared_buffers": "1024MB", "log_min_duration_statement": 250, "wal_log_hints": True}
-    assert judge_client("pool", seen, replica=False, settings=wished) == []
-    assert judge_client("pool", seen, replica=False, settings={"log_min_duration_statement": 251}) == [
+    desired = {"shared_buffers": "1024MB", "log_min_duration_statement": 250, "wal_log_hints": True}
+    assert judge_client("pool", observed, replica=False, settings=desired) == []
+    assert judge_client("pool", observed, replica=False, settings={"log_min_duration_statement": 251}) == [
         "pool: log_min_duration_statement is '250ms', not '251'"
     ]
 
 
 @pytest.mark.parametrize(
-    ("seen", "replica", "problems"),
+    ("observed", "replica", "problems"),
     [
         (Seen(replica=False, settings={"max_connections": "200", "data_checksums": "on"}), False, []),
         (Seen(replica=True, settings={"max_connections": "200", "data_checksums": "on"}), True, []),
@@ -198,6 +204,8 @@ def test_settings_are_compared_as_the_server_does() -> None:
         ("connection to server at 10.77.1.11 refused", False, ["pool: connection to server at 10.77.1.11 refused"]),
     ],
 )
-def test_judge_client(seen: Seen | str, replica: bool, problems: list[str]) -> None:
+def test_judge_client_reports_wrong_role_settings_and_connection_errors(
+    observed: Seen | str, replica: bool, problems: list[str]
+) -> None:
     settings = {"data_checksums": "on", "max_connections": 200}
-    assert judge_client("pool", seen, replica=replica, settings=settings) == problems
+    assert judge_client("pool", observed, replica=replica, settings=settings) == problems

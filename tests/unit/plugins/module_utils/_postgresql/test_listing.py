@@ -16,7 +16,7 @@ def backup(segment, timeline=1, *, damaged=False):
 
 
 def wal(*segments, timeline=1, later=0):
-    return {f"{timeline:08X}{one >> 8:08X}{one & 255:08X}": one * 10 + 5 + later for one in segments}
+    return {f"{timeline:08X}{number >> 8:08X}{number & 255:08X}": number * 10 + 5 + later for number in segments}
 
 
 @pytest.mark.parametrize(
@@ -28,7 +28,7 @@ def wal(*segments, timeline=1, later=0):
         ([backup(2, damaged=True), backup(4)], Lineage(1), wal(2, 3, 4), (40, 45)),
         ([backup(2)], Lineage(1), wal(2, 4), None),
         ([backup(2)], Lineage(1), {}, None),
-        # A restore went back into segment 3: the later backup and WAL of timeline 1 are abandoned.
+        # A restore ended in segment 3: the later backup and WAL of timeline 1 are abandoned.
         (
             [backup(2), backup(6)],
             Lineage(2, {1: 3 * SEGMENT_BYTES + 9}),
@@ -37,5 +37,5 @@ def wal(*segments, timeline=1, later=0):
         ),
     ],
 )
-def test_window(backups, lineage, archived, expected):
+def test_recovery_window_spans_a_usable_backup_and_continuous_wal(backups, lineage, archived, expected):
     assert window(backups, lineage, archived) == expected

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Cases for what may be wanted of databases, roles and grants."""
+"""Parsing and validation of the desired databases, roles and grants."""
 
 from __future__ import annotations
 
@@ -58,7 +58,7 @@ ORDERS = {"orders": {"schemas": ["orders"]}}
         ),
     ],
 )
-def test_databases(value: Any, expected: Database) -> None:
+def test_parse_reads_database_options_and_applies_defaults(value: Any, expected: Database) -> None:
     assert parse({"d": value}, {}, []).databases == {"d": expected}
 
 
@@ -84,11 +84,11 @@ def test_databases(value: Any, expected: Database) -> None:
         ({"settings": {"search_path": ["$user", "Orders"]}}, Role("r", settings={"search_path": ("$user", "Orders")})),
     ],
 )
-def test_roles(value: Any, expected: Role) -> None:
+def test_parse_reads_role_options_and_applies_defaults(value: Any, expected: Role) -> None:
     assert parse({}, {"r": value}, []).roles == {"r": expected}
 
 
-def test_a_password_is_not_in_the_text_of_a_role() -> None:
+def test_password_is_not_in_the_repr_of_a_role() -> None:
     assert "hunter2" not in repr(parse({}, {"r": {"password": "hunter2"}}, []))
 
 
@@ -116,11 +116,11 @@ def test_a_password_is_not_in_the_text_of_a_role() -> None:
         ),
     ],
 )
-def test_grants(value: dict[str, Any], expected: Grant) -> None:
+def test_parse_normalizes_grants(value: dict[str, Any], expected: Grant) -> None:
     assert parse(ORDERS, {}, [{"role": "r", "database": "orders", **value}]).grants == (expected,)
 
 
-def test_absent() -> None:
+def test_absent_databases_and_roles_are_listed_separately() -> None:
     desired = parse(
         {"d": {"state": "absent"}, "e": {"state": "absent", "drop_data": True}}, {"r": {"state": "absent"}}, []
     )
@@ -243,13 +243,15 @@ def test_absent() -> None:
         ),
     ],
 )
-def test_refused(databases: Any, roles: Any, grants: Any, problem: str) -> None:
+def test_parse_rejects_invalid_databases_roles_and_grants(
+    databases: Any, roles: Any, grants: Any, problem: str
+) -> None:
     with pytest.raises(DesiredError) as error:
         parse(databases, roles, grants)
     assert problem in str(error.value)
 
 
-def test_all_problems_at_once() -> None:
+def test_parse_reports_all_problems_at_once() -> None:
     with pytest.raises(DesiredError) as error:
         parse({"d": {"x": 1}, "e": {"y": 1}}, {"r": {"z": 1}}, ["no"])
     assert len(error.value.problems) >= 4
@@ -265,5 +267,5 @@ def test_all_problems_at_once() -> None:
         ('"A ""quoted"" one",B', ('A "quoted" one', "b")),
     ],
 )
-def test_split_names(text: str, names: tuple[str, ...]) -> None:
+def test_split_names_follows_sql_identifier_quoting(text: str, names: tuple[str, ...]) -> None:
     assert split_names(text) == names

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Cases for Patroni's dynamic configuration."""
+"""Planning, validating and displaying Patroni's dynamic configuration."""
 
 from __future__ import annotations
 
@@ -28,7 +28,7 @@ def _parameters(**values: Any) -> dict[str, Any]:
         ({"ttl": 30, "loop_wait": 5}, {"ttl": 30}, {"loop_wait": None}),
         ({"ttl": 30}, {"ttl": None}, {"ttl": None}),
         ({}, {"ttl": None}, {}),
-        # Parameters are authoritative, spellings are no difference.
+        # Declared parameters are authoritative. Another spelling of the same value is not a change.
         (_parameters(work_mem="4MB"), _parameters(), {"postgresql": {"parameters": {"work_mem": None}}}),
         (_parameters(work_mem="4MB"), {}, {"postgresql": None}),
         (_parameters(work_mem="4MB"), _parameters(work_mem="4096kB"), {}),
@@ -39,10 +39,10 @@ def _parameters(**values: Any) -> dict[str, Any]:
         ({}, _parameters(), {}),
         ({"postgresql": None}, _parameters(a=1), _parameters(a=1)),
         ({"postgresql": {"parameters": {}}}, {"postgresql": {"parameters": {}}}, {}),
-        # Lists in order.
+        # List order matters.
         ({"ignore_slots": [{"name": "a"}]}, {"ignore_slots": [{"name": "a"}]}, {}),
         ({"ignore_slots": ["a", "b"]}, {"ignore_slots": ["b", "a"]}, {"ignore_slots": ["b", "a"]}),
-        # What others own.
+        # Keys managed by others change only when they are declared.
         ({"slots": {"theirs": {"type": "physical"}}}, {}, {}),
         ({"slots": {"theirs": {"type": "physical"}}}, {"slots": {}}, {}),
         (
@@ -63,7 +63,9 @@ def _parameters(**values: Any) -> dict[str, Any]:
         ({"standby_cluster": {"host": "h"}}, {"standby_cluster": None}, {"standby_cluster": None}),
     ],
 )
-def test_plan(current: dict[str, Any], desired: dict[str, Any], patch: dict[str, Any]) -> None:
+def test_plan_produces_a_minimal_idempotent_patch(
+    current: dict[str, Any], desired: dict[str, Any], patch: dict[str, Any]
+) -> None:
     plan = patroni.plan(current, desired)
     assert plan.patch == patch
     assert bool(plan.changes) is bool(patch)
@@ -86,7 +88,7 @@ def patroni_patch(config: dict[str, Any], data: dict[str, Any]) -> dict[str, Any
 
 
 @pytest.mark.parametrize(
-    ("desired", "words"),
+    ("desired", "fragments"),
     [
         ({"syncronous_mode": True}, ["syncronous_mode", "did you mean synchronous_mode"]),
         ({"restapi": {"listen": "x"}}, ["restapi", "each member's own"]),
@@ -121,14 +123,14 @@ def patroni_patch(config: dict[str, Any], data: dict[str, Any]) -> dict[str, Any
         ({"foo": 1, "bar": 2}, ["foo:", "bar:"]),
     ],
 )
-def test_check_refuses(desired: dict[str, Any], words: list[str]) -> None:
+def test_check_rejects_invalid_configuration(desired: dict[str, Any], fragments: list[str]) -> None:
     with pytest.raises(patroni.ConfigError) as error:
         patroni.check(desired)
-    for word in words:
-        assert word in str(error.value)
+    for fragment in fragments:
+        assert fragment in str(error.value)
 
 
-def test_check_does_not_tell_the_secret() -> None:
+def test_check_error_does_not_reveal_the_secret() -> None:
     with pytest.raises(patroni.ConfigError) as error:
         patroni.check(_parameters(restore_command="PGPASSWORD=hunter2 fetch"))
     assert "hunter2" not in str(error.value)
@@ -144,7 +146,7 @@ def test_check_does_not_tell_the_secret() -> None:
         {"postgresql": {"use_pg_rewind": True, "pg_hba": ["hostssl all all 10.0.0.0/8 scram-sha-256"]}},
     ],
 )
-def test_check_accepts(desired: dict[str, Any]) -> None:
+def test_check_accepts_valid_configuration(desired: dict[str, Any]) -> None:
     patroni.check(desired)
 
 
@@ -174,19 +176,21 @@ def test_check_accepts(desired: dict[str, Any]) -> None:
         ),
     ],
 )
-def test_restart(before: dict[str, Any], after: dict[str, Any], expected: tuple[Any, ...]) -> None:
+def test_restart_order_follows_from_the_changed_parameters(
+    before: dict[str, Any], after: dict[str, Any], expected: tuple[Any, ...]
+) -> None:
     plan = patroni.plan(_parameters(**before), _parameters(**after))
     restart = patroni.restart(plan.changes)
     assert (restart.order, restart.raised, restart.lowered, restart.other) == expected
     assert bool(restart) is (expected[0] != "none")
 
 
-def test_restart_looks_at_parameters_only() -> None:
+def test_changes_outside_postgresql_parameters_need_no_restart() -> None:
     changes = patroni.plan({"ttl": 30}, {"ttl": 60, "postgresql": {"use_slots": True}}).changes
     assert not patroni.restart(changes)
 
 
-def test_pending_restart() -> None:
+def test_pending_restart_lists_flagged_members_sorted_by_name() -> None:
     cluster = {
         "members": [
             {"name": "b", "role": "leader", "pending_restart": True},
@@ -209,11 +213,11 @@ def test_pending_restart() -> None:
         (_parameters(password_encryption="scram-sha-256"), _parameters(password_encryption="scram-sha-256")),
     ],
 )
-def test_mask(config: dict[str, Any], masked: dict[str, Any]) -> None:
+def test_mask_hides_only_secret_values(config: dict[str, Any], masked: dict[str, Any]) -> None:
     assert patroni.mask(config) == masked
 
 
-def test_to_yaml() -> None:
+def test_to_yaml_renders_sorted_keys_and_quoted_strings() -> None:
     config = {
         "ttl": 30,
         "postgresql": {"pg_hba": ["local all", "host x"], "parameters": {"jit": False, "x": "a: b"}, "empty": {}},

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Cases for reconciling: what is asked of which member, in which order. Answers are recorded from Patroni 4.0.7."""
+"""Reconciliation: which requests go to which member, in which order. Responses are recorded from Patroni 4.0.7."""
 
 from __future__ import annotations
 
@@ -29,7 +29,7 @@ RAISED = {"ttl": 30, "loop_wait": 10, "postgresql": {"parameters": {"max_connect
 
 
 class Cluster:
-    """Members of one cluster with one stored configuration; each shows it after a number of looks."""
+    """A fake cluster with one stored configuration. Each member shows it after a given number of polls."""
 
     def __init__(self, urls: list[str], config: dict[str, Any] | None, *, down: tuple[str, ...] = ()) -> None:
         self.urls, self.down = urls, down
@@ -68,8 +68,12 @@ class Cluster:
         if path == "/cluster":
             return {"members": [{"name": url[8], "pending_restart": True} for url in self.pending if self.pending[url]]}
         if path == "/patroni":
-            waits = self.config == RAISED
-            return {"pending_restart": waits, "patroni": {"name": url[8]}} if waits else {"patroni": {"name": url[8]}}
+            restart_pending = self.config == RAISED
+            return (
+                {"pending_restart": restart_pending, "patroni": {"name": url[8]}}
+                if restart_pending
+                else {"patroni": {"name": url[8]}}
+            )
         raise AssertionError(path)
 
     def clock(self) -> float:
@@ -94,7 +98,7 @@ def _patch(config: dict[str, Any], data: dict[str, Any]) -> dict[str, Any]:
     return config
 
 
-def test_nothing_to_do_takes_two_requests() -> None:
+def test_unchanged_configuration_takes_two_requests() -> None:
     cluster = Cluster([A, B], CURRENT)
     cluster.pending = {A: True}
     outcome = cluster.reconcile(CURRENT)
@@ -120,31 +124,31 @@ def test_one_patch_and_every_live_member_confirms() -> None:
     assert [call for call in cluster.calls if call[0] == "PATCH"] == [("PATCH", B, "/config")]
     assert outcome.url == B
     assert outcome.restart_required == ("b", "c")
-    assert 3 <= cluster.now < 10, "waits for the slow member, not for the dead one"
+    assert 3 <= cluster.now < 10, "waits for the slow member, not for the member that is down"
 
 
-def test_two_writers() -> None:
+def test_conflict_with_a_concurrent_writer_is_retried() -> None:
     cluster = Cluster([A], CURRENT)
 
-    def other() -> None:
+    def concurrent_writer() -> None:
         cluster.config = {**CURRENT, "failsafe_mode": True}
         raise FailedError("HTTP 409", 409)
 
-    cluster.before_patch = [other]
+    cluster.before_patch = [concurrent_writer]
     outcome = cluster.reconcile(RAISED)
-    assert cluster.config == RAISED, "the other's key is not declared, so it is gone"
+    assert cluster.config == RAISED, "the other writer's key is not declared, so it is removed"
     assert outcome.before == {**CURRENT, "failsafe_mode": True}
 
 
 @pytest.mark.parametrize("written", [True, False])
-def test_an_answer_that_is_lost(written: bool) -> None:
+def test_lost_patch_response_is_verified_without_a_second_patch(written: bool) -> None:
     cluster = Cluster([A, B], CURRENT)
 
-    def lose() -> None:
+    def lose_response() -> None:
         cluster.config = RAISED if written else CURRENT
         raise LostError("timed out")
 
-    cluster.before_patch = [lose]
+    cluster.before_patch = [lose_response]
     if written:
         assert cluster.reconcile(RAISED).plan.changes
     else:
@@ -153,13 +157,13 @@ def test_an_answer_that_is_lost(written: bool) -> None:
     assert [call[0] for call in cluster.calls].count("PATCH") == 1
 
 
-def test_a_writer_that_never_stops() -> None:
+def test_reconcile_fails_after_three_write_conflicts() -> None:
     cluster = Cluster([A], CURRENT)
 
-    def other() -> None:
+    def concurrent_writer() -> None:
         raise FailedError("HTTP 409", 409)
 
-    cluster.before_patch = [other] * 3
+    cluster.before_patch = [concurrent_writer] * 3
     with pytest.raises(FailedError, match="409"):
         cluster.reconcile(RAISED)
 
@@ -176,14 +180,14 @@ def test_wrong_password_fails_at_once() -> None:
     assert cluster.config == CURRENT
 
 
-def test_a_member_that_does_not_take_it_over() -> None:
+def test_reconcile_times_out_if_a_member_keeps_the_old_configuration() -> None:
     cluster = Cluster([A, B], CURRENT)
     cluster.lag[B] = 1000
     with pytest.raises(NotConvergedError, match="https://b:8008 did not show the new configuration within 20 s"):
         cluster.reconcile(RAISED)
 
 
-def test_nothing_runs_yet() -> None:
+def test_only_check_mode_succeeds_when_no_member_is_running() -> None:
     cluster = Cluster([A, B], CURRENT, down=(A, B))
     outcome = cluster.reconcile(RAISED, check=True)
     assert (outcome.url, outcome.before, outcome.plan.after) == (None, {}, RAISED)
@@ -191,7 +195,7 @@ def test_nothing_runs_yet() -> None:
         cluster.reconcile(RAISED)
 
 
-def test_a_wrong_configuration_is_refused_before_anybody_is_asked() -> None:
+def test_invalid_configuration_is_rejected_before_any_request() -> None:
     cluster = Cluster([A], CURRENT)
     with pytest.raises(patroni.ConfigError):
         cluster.reconcile({"ttl": 5})

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Cases for the REST client against a real server with real TLS on this machine."""
+"""The Patroni REST client against a real local server with real TLS."""
 
 from __future__ import annotations
 
@@ -31,10 +31,10 @@ from ansible_collections.holdfast.platform.plugins.module_utils._postgresql.patr
 
 
 class Handler(BaseHTTPRequestHandler):
-    """Answers as Patroni does: a status by path, what it was asked otherwise."""
+    """Stands in for Patroni: a numeric path sets the status, and the response echoes the request."""
 
     def log_message(self, *_: object) -> None:
-        """Say nothing."""
+        """Suppress the request log."""
 
     def _answer(self) -> None:
         length = int(self.headers.get("Content-Length") or 0)
@@ -107,7 +107,7 @@ def impostor(certificates: Path) -> Iterator[str]:
 
 
 @pytest.fixture
-def nobody() -> str:
+def closed_url() -> str:
     with socket.socket() as free:
         free.bind(("127.0.0.1", 0))
         return f"https://127.0.0.1:{free.getsockname()[1]}"
@@ -117,14 +117,16 @@ def _client(urls: list[str], certificates: Path, ca: str = "good") -> Client:
     return Client(urls, ca_path=str(certificates / f"{ca}.crt"), username="patroni", password="s3cret")
 
 
-def test_a_request_and_its_answer(member: str, certificates: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_request_sends_basic_auth_and_json_body_and_ignores_proxy(
+    member: str, certificates: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
     monkeypatch.setenv("https_proxy", "http://127.0.0.1:9")
-    answer = _client([member], certificates).request(member, "/config", method="PATCH", body={"ttl": None})
-    assert answer == {"method": "PATCH", "authorization": "Basic cGF0cm9uaTpzM2NyZXQ=", "body": {"ttl": None}}
+    response = _client([member], certificates).request(member, "/config", method="PATCH", body={"ttl": None})
+    assert response == {"method": "PATCH", "authorization": "Basic cGF0cm9uaTpzM2NyZXQ=", "body": {"ttl": None}}
 
 
 @pytest.mark.parametrize(
-    ("status", "words"),
+    ("status", "pattern"),
     [
         (401, "wrong user name or password"),
         (403, "may not do that"),
@@ -134,24 +136,28 @@ def test_a_request_and_its_answer(member: str, certificates: Path, monkeypatch: 
         (500, "HTTP 500"),
     ],
 )
-def test_an_answer_that_is_no(member: str, certificates: Path, status: int, words: str) -> None:
-    with pytest.raises(FailedError, match=words) as error:
+def test_http_error_raises_with_url_status_and_explanation(
+    member: str, certificates: Path, status: int, pattern: str
+) -> None:
+    with pytest.raises(FailedError, match=pattern) as error:
         _client([member], certificates).request(member, f"/{status}")
     assert error.value.status == status
     assert str(error.value).startswith(member)
 
 
-def test_an_answer_that_is_not_json(member: str, certificates: Path) -> None:
+def test_non_json_response_raises(member: str, certificates: Path) -> None:
     with pytest.raises(FailedError, match="not JSON"):
         _client([member], certificates).request(member, "/html")
 
 
-def test_an_answer_that_is_lost(member: str, nobody: str, certificates: Path) -> None:
-    """Only who may have taken the request in may have carried it out."""
+def test_lost_response_is_distinguished_from_an_unsent_request(
+    member: str, closed_url: str, certificates: Path
+) -> None:
+    """Only a member that may have received the request may have executed it."""
     with pytest.raises(LostError, match=member):
         _client([member], certificates).request(member, "/lost", method="PATCH", body={})
     for client, url in (
-        (_client([nobody], certificates), nobody),
+        (_client([closed_url], certificates), closed_url),
         (_client([member], certificates, "missing"), member),
     ):
         with pytest.raises(AbsentError) as error:
@@ -159,35 +165,35 @@ def test_an_answer_that_is_lost(member: str, nobody: str, certificates: Path) ->
         assert not isinstance(error.value, LostError)
 
 
-def test_the_first_that_answers(member: str, nobody: str, certificates: Path) -> None:
-    url, answer = _client([nobody, member], certificates).first("/config")
-    assert (url, answer["method"]) == (member, "GET")
+def test_first_returns_the_first_member_that_responds(member: str, closed_url: str, certificates: Path) -> None:
+    url, response = _client([closed_url, member], certificates).first("/config")
+    assert (url, response["method"]) == (member, "GET")
 
 
-def test_nobody_answers(nobody: str, certificates: Path) -> None:
-    with pytest.raises(UnavailableError, match=f"{nobody}: .*refused") as error:
-        _client([nobody], certificates).first("/config")
+def test_refused_connection_is_reported_as_absent(closed_url: str, certificates: Path) -> None:
+    with pytest.raises(UnavailableError, match=f"{closed_url}: .*refused") as error:
+        _client([closed_url], certificates).first("/config")
     assert error.value.absent
 
 
-def test_nobody_answers_for_a_while(nobody: str, certificates: Path) -> None:
-    naps: list[float] = []
+def test_first_retries_an_unreachable_member_before_failing(closed_url: str, certificates: Path) -> None:
+    sleeps: list[float] = []
 
     def sleep(seconds: float) -> None:
-        naps.append(seconds)
+        sleeps.append(seconds)
 
     with pytest.raises(UnavailableError):
-        _client([nobody], certificates).first("/config", patience=0.05, sleep=sleep)
-    assert naps
+        _client([closed_url], certificates).first("/config", patience=0.05, sleep=sleep)
+    assert sleeps
 
 
-def test_no_authority_file_yet(member: str, certificates: Path) -> None:
+def test_missing_ca_file_is_reported_as_absent(member: str, certificates: Path) -> None:
     with pytest.raises(UnavailableError, match=r"missing\.crt does not exist") as error:
         _client([member], certificates, "missing").first("/config")
     assert error.value.absent
 
 
-def test_an_authority_file_that_is_none(member: str, certificates: Path) -> None:
+def test_invalid_ca_file_is_not_reported_as_absent(member: str, certificates: Path) -> None:
     (certificates / "spoiled.crt").write_text("spoiled")
     with pytest.raises(UnavailableError) as error:
         _client([member], certificates, "spoiled").first("/config")
@@ -195,16 +201,18 @@ def test_an_authority_file_that_is_none(member: str, certificates: Path) -> None
 
 
 @pytest.mark.parametrize("ca", ["good", "other"])
-def test_a_certificate_that_does_not_fit(impostor: str, member: str, certificates: Path, ca: str) -> None:
+def test_certificate_verification_failure_is_not_reported_as_absent(
+    impostor: str, member: str, certificates: Path, ca: str
+) -> None:
     url = member if ca == "other" else impostor
     with pytest.raises(
         UnavailableError, match=r"TLS: .*(CERTIFICATE_VERIFY_FAILED|certificate verify failed)"
     ) as error:
         _client([url], certificates, ca).first("/config")
-    assert not error.value.absent, "an impostor is no fresh host"
+    assert not error.value.absent, "an impostor must not be mistaken for a fresh host"
 
 
-def test_a_member_that_is_silent(certificates: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_request_to_an_unresponsive_member_times_out(certificates: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(rest, "REQUEST_TIMEOUT", 0.2)
     with socket.socket() as silent:
         silent.bind(("127.0.0.1", 0))

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Which member restarts next, and the whole of it on a cluster that is made up."""
+"""The order of a rolling restart, and complete rolling restarts of a fake cluster."""
 
 from __future__ import annotations
 
@@ -22,48 +22,61 @@ B = Member("b", "quorum_standby", "running", streaming=True, timeline=1, positio
 C = replace(B, name="c")
 
 
-def waits(member: Member, **changes: tuple[str, str]) -> Member:
-    """A member that waits for a restart for changes of parameters, each (old, new)."""
+def restart_pending(member: Member, **changes: tuple[str, str]) -> Member:
+    """A member with a pending restart for the given parameter changes, each (old, new)."""
     reasons = {name: {"old_value": old, "new_value": new} for name, (old, new) in changes.items()}
     return replace(member, pending_restart=True, pending=reasons)
 
 
-UP, LESS, SIZE = {"max_connections": ("100", "200")}, {"max_wal_senders": ("10", "5")}, {"shared_buffers": ("1", "2")}
+RAISED, LOWERED, RESIZED = (
+    {"max_connections": ("100", "200")},
+    {"max_wal_senders": ("10", "5")},
+    {"shared_buffers": ("1", "2")},
+)
 
 
 @pytest.mark.parametrize(
     ("members", "name"),
     [
         ([A, B, C], ""),
-        ([A, B, waits(C, **UP)], "c"),
-        ([waits(A, **UP), waits(B, **UP), waits(C, **UP)], "b"),
-        ([waits(A, **UP), B, waits(C, **UP)], "c"),
-        ([waits(A, **UP), B, C], "a"),
-        ([waits(A, **LESS), waits(B, **LESS), waits(C, **LESS)], "a"),
-        ([A, waits(B, **LESS), waits(C, **LESS)], "b"),
-        ([waits(A, **SIZE), waits(B, **SIZE), C], "b"),
-        ([waits(A, **SIZE), B, C], "a"),
-        ([waits(A, **SIZE, **LESS), waits(B, **SIZE, **LESS), C], "a"),
-        ([waits(A, **UP, **LESS), waits(B, **UP, **LESS), C], "b"),
-        pytest.param([waits(A, **UP, **LESS), waits(B, **LESS), C], "a", id="the raised half is on all standbys"),
-        pytest.param([waits(A), waits(B), C], "b", id="an older Patroni tells no reasons"),
-        pytest.param([waits(A), B, C], "a", id="an older Patroni, standbys are done"),
-        pytest.param([waits(A, max_connections=("?", "200")), waits(B), C], "b", id="a value that is no number"),
+        ([A, B, restart_pending(C, **RAISED)], "c"),
+        ([restart_pending(A, **RAISED), restart_pending(B, **RAISED), restart_pending(C, **RAISED)], "b"),
+        ([restart_pending(A, **RAISED), B, restart_pending(C, **RAISED)], "c"),
+        ([restart_pending(A, **RAISED), B, C], "a"),
+        ([restart_pending(A, **LOWERED), restart_pending(B, **LOWERED), restart_pending(C, **LOWERED)], "a"),
+        ([A, restart_pending(B, **LOWERED), restart_pending(C, **LOWERED)], "b"),
+        ([restart_pending(A, **RESIZED), restart_pending(B, **RESIZED), C], "b"),
+        ([restart_pending(A, **RESIZED), B, C], "a"),
+        ([restart_pending(A, **RESIZED, **LOWERED), restart_pending(B, **RESIZED, **LOWERED), C], "a"),
+        ([restart_pending(A, **RAISED, **LOWERED), restart_pending(B, **RAISED, **LOWERED), C], "b"),
+        pytest.param(
+            [restart_pending(A, **RAISED, **LOWERED), restart_pending(B, **LOWERED), C],
+            "a",
+            id="the raised limit is applied on all standbys",
+        ),
+        pytest.param([restart_pending(A), restart_pending(B), C], "b", id="an older Patroni reports no reasons"),
+        pytest.param([restart_pending(A), B, C], "a", id="an older Patroni, standbys are done"),
+        pytest.param(
+            [restart_pending(A, max_connections=("?", "200")), restart_pending(B), C], "b", id="a non-numeric value"
+        ),
     ],
 )
-def test_who_is_next(members: list[Member], name: str) -> None:
+def test_next_member_to_restart_depends_on_the_pending_changes(members: list[Member], name: str) -> None:
     assert patroni_restart.due(State({member.name: member for member in members})) == name
 
 
 @pytest.mark.parametrize(
-    ("changes", "in_place"), [(UP, False), (LESS, True), (SIZE, False), ({**UP, **LESS}, False), ({}, False)]
+    ("changes", "in_place"),
+    [(RAISED, False), (LOWERED, True), (RESIZED, False), ({**RAISED, **LOWERED}, False), ({}, False)],
 )
-def test_whether_a_leader_restarts_in_its_place(changes: dict[str, tuple[str, str]], in_place: bool) -> None:
-    assert patroni_restart.in_place(waits(A, **changes)) is in_place
+def test_leader_restarts_in_place_only_if_limits_are_only_lowered(
+    changes: dict[str, tuple[str, str]], in_place: bool
+) -> None:
+    assert patroni_restart.in_place(restart_pending(A, **changes)) is in_place
 
 
 class Cluster:
-    """Members whose restart makes changes true, but for a standby's lowered limit as long as the leader has more."""
+    """A restart applies pending changes, except a standby's lowered limit while the leader's is still higher."""
 
     units: frozenset[str] = frozenset()
     leaders: bool = False
@@ -79,14 +92,16 @@ class Cluster:
     def restart(self, name: str) -> None:
         member = self.members[name]
         leader = next(other for other in self.members.values() if other.role == "leader")
-        kept = {key: value for key, value in member.pending.items() if key in LESS and key in leader.pending}
-        if name != leader.name and (kept or self.stubborn):
-            self.members[name] = replace(member, pending=kept)
+        still_pending = {
+            key: value for key, value in member.pending.items() if key in LOWERED and key in leader.pending
+        }
+        if name != leader.name and (still_pending or self.stubborn):
+            self.members[name] = replace(member, pending=still_pending)
         else:
             self.members[name] = replace(member, pending={}, pending_restart=False)
 
     def hand_over(self, name: str, successor: str) -> None:
-        self.members[name] = replace(B, name=name)  # demoted, started anew
+        self.members[name] = replace(B, name=name)  # demoted and restarted
         self.members[successor] = replace(self.members[successor], role="leader", streaming=False)
 
     def carry_out(self) -> list[str]:
@@ -95,7 +110,7 @@ class Cluster:
 
 
 class Lock:
-    """A lock that nobody else wants."""
+    """An uncontended lock."""
 
     def __enter__(self) -> None:
         return None
@@ -108,27 +123,27 @@ class Lock:
 
 
 @pytest.mark.parametrize(
-    ("changes", "done"),
+    ("changes", "steps"),
     [
-        (UP, ["restart b", "restart c", "switch over from a to b", "restart a"]),
-        (SIZE, ["restart b", "restart c", "switch over from a to b", "restart a"]),
-        (LESS, ["restart a", "restart b", "restart c"]),
+        (RAISED, ["restart b", "restart c", "switch over from a to b", "restart a"]),
+        (RESIZED, ["restart b", "restart c", "switch over from a to b", "restart a"]),
+        (LOWERED, ["restart a", "restart b", "restart c"]),
     ],
 )
-def test_the_order(changes: dict[str, tuple[str, str]], done: list[str]) -> None:
-    cluster = Cluster(*(waits(member, **changes) for member in (A, B, C)))
-    assert cluster.carry_out() == done
+def test_rolling_restart_runs_in_order_and_is_idempotent(changes: dict[str, tuple[str, str]], steps: list[str]) -> None:
+    cluster = Cluster(*(restart_pending(member, **changes) for member in (A, B, C)))
+    assert cluster.carry_out() == steps
     assert not any(member.pending_restart for member in cluster.members.values())
     assert cluster.carry_out() == []
 
 
-def test_a_member_that_waits_for_ever() -> None:
+def test_rolling_restart_fails_if_still_pending_after_three_restarts() -> None:
     with pytest.raises(Failed, match="b still waits for a restart after 3 of them"):
-        Cluster(A, waits(B, **SIZE), C, stubborn=True).carry_out()
+        Cluster(A, restart_pending(B, **RESIZED), C, stubborn=True).carry_out()
 
 
-def test_a_refusal_leaves_the_rest_for_the_next_run() -> None:
-    cluster = Cluster(A, waits(B, **UP), replace(C, state="stopped"))
+def test_guard_refusal_leaves_the_restart_pending_for_the_next_run() -> None:
+    cluster = Cluster(A, restart_pending(B, **RAISED), replace(C, state="stopped"))
     with pytest.raises(guard.Refused, match="c is stopped"):
         cluster.carry_out()
     assert cluster.members["b"].pending_restart
@@ -143,5 +158,7 @@ def test_a_refusal_leaves_the_rest_for_the_next_run() -> None:
         (Restart(other=("shared_buffers",)), (A,), "a"),
     ],
 )
-def test_who_would_be_first_after_a_change(restart: Restart, members: tuple[Member, ...], name: str) -> None:
+def test_first_member_to_restart_is_predicted_for_a_planned_change(
+    restart: Restart, members: tuple[Member, ...], name: str
+) -> None:
     assert patroni_restart.first(Cluster(*members).load(), restart) == name

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Which backup, which repository, which target."""
+"""Selecting the backup, the repository and the recovery target of a restore."""
 
 from __future__ import annotations
 
@@ -27,7 +27,7 @@ NOW = datetime(2026, 11, 21, 12, 0, tzinfo=UTC)
         ("2026-11-21 13:03:00+02", "2026-11-21T11:03:00+00:00"),
     ],
 )
-def test_a_time_is_read_in_its_zone(text: str, utc: str) -> None:
+def test_parse_time_converts_the_time_zone_to_utc(text: str, utc: str) -> None:
     assert choice.parse_time(text).isoformat() == utc
 
 
@@ -40,13 +40,13 @@ def test_a_time_is_read_in_its_zone(text: str, utc: str) -> None:
         ("2026-11-21 25:03:00Z", "does not exist"),
     ],
 )
-def test_what_is_no_time_is_refused(text: str, reason: str) -> None:
+def test_parse_time_rejects_invalid_times_and_a_missing_time_zone(text: str, reason: str) -> None:
     with pytest.raises(Failed, match=reason):
         choice.parse_time(text)
 
 
 @pytest.mark.parametrize(
-    ("given", "target"),
+    ("arguments", "target"),
     [
         ({}, choice.Target()),
         ({"time": "", "xid": "", "name": ""}, choice.Target()),
@@ -55,12 +55,12 @@ def test_what_is_no_time_is_refused(text: str, reason: str) -> None:
         ({"name": "before the upgrade", "timeline": 3}, choice.Target("name", "before the upgrade", timeline=3)),
     ],
 )
-def test_targets(given: dict[str, Any], target: choice.Target) -> None:
-    assert choice.parse_target(**given, now=NOW) == target
+def test_parse_target_accepts_latest_time_xid_and_name(arguments: dict[str, Any], target: choice.Target) -> None:
+    assert choice.parse_target(**arguments, now=NOW) == target
 
 
 @pytest.mark.parametrize(
-    ("given", "reason"),
+    ("arguments", "reason"),
     [
         ({"time": "2026-11-21 12:00:01Z"}, "in the future"),
         ({"time": "2026-11-21 11:00Z", "xid": "812"}, "time and xid: give one"),
@@ -70,13 +70,13 @@ def test_targets(given: dict[str, Any], target: choice.Target) -> None:
         ({"exclusive": True}, "goes with time or xid"),
     ],
 )
-def test_targets_that_can_not_be(given: dict[str, Any], reason: str) -> None:
+def test_parse_target_rejects_invalid_recovery_targets(arguments: dict[str, Any], reason: str) -> None:
     with pytest.raises(Failed, match=reason):
-        choice.parse_target(**given, now=NOW)
+        choice.parse_target(**arguments, now=NOW)
 
 
 def backup(label: str, stop: float, repo: int = 1, timeline: int = 1, *, damaged: bool = False) -> choice.Backup:
-    """A backup whose LSN is the time of its end."""
+    """A backup whose end LSN equals its stop time."""
     return choice.Backup(
         label, repo, "full", stop - 10, stop, 1000, timeline, damaged=damaged, system="77", end=int(stop)
     )
@@ -87,56 +87,56 @@ def at(second: int) -> choice.Target:
     return choice.Target("time", moment)
 
 
-GOOD = (choice.Repository(1, "", {}), choice.Repository(2, "", {}))
-FIRST_AWAY = (choice.Repository(1, "[HostConnectError] no route", {}), choice.Repository(2, "", {}))
+REACHABLE = (choice.Repository(1, "", {}), choice.Repository(2, "", {}))
+FIRST_UNREACHABLE = (choice.Repository(1, "[HostConnectError] no route", {}), choice.Repository(2, "", {}))
 BACKUPS = (backup("A", 100), backup("B", 200), backup("A", 100, 2), backup("C", 300, 2), backup("D", 400, timeline=2))
 
 
 @pytest.mark.parametrize(
     ("target", "repositories", "label", "chosen"),
     [
-        (choice.Target(), GOOD, None, ("D", 1)),
-        (choice.Target(), FIRST_AWAY, None, ("C", 2)),
-        (at(350), GOOD, None, ("C", 2)),
-        (at(300), GOOD, None, ("B", 1)),
-        (at(150), GOOD, None, ("A", 1)),
-        (at(250), FIRST_AWAY, None, ("A", 2)),
-        (choice.Target("xid", "9"), GOOD, "A", ("A", 1)),
+        (choice.Target(), REACHABLE, None, ("D", 1)),
+        (choice.Target(), FIRST_UNREACHABLE, None, ("C", 2)),
+        (at(350), REACHABLE, None, ("C", 2)),
+        (at(300), REACHABLE, None, ("B", 1)),
+        (at(150), REACHABLE, None, ("A", 1)),
+        (at(250), FIRST_UNREACHABLE, None, ("A", 2)),
+        (choice.Target("xid", "9"), REACHABLE, "A", ("A", 1)),
     ],
 )
-def test_the_newest_backup_before_the_target_in_a_repository_that_answers(
+def test_choose_picks_latest_reachable_backup_before_the_target(
     target: choice.Target, repositories: tuple[choice.Repository, ...], label: str | None, chosen: tuple[str, int]
 ) -> None:
     found = choice.choose(target, choice.Stock(repositories, BACKUPS), label)
     assert (found.label, found.repo) == chosen
 
 
-#: Timeline 2 left the first one at 250; timeline 3 left timeline 2 at 500.
+#: Timeline 2 branched off timeline 1 at 250; timeline 3 branched off timeline 2 at 500.
 SECOND, THIRD = choice.Lineage(2, {1: 250}), choice.Lineage(3, {1: 250, 2: 500})
 
 
 @pytest.mark.parametrize(
     ("target", "lineage", "chosen"),
     [
-        pytest.param(at(450), SECOND, "D", id="the newest of the timeline itself"),
-        pytest.param(at(350), SECOND, "B", id="not the one that was made behind the place that a restore went back to"),
-        pytest.param(choice.Target(), THIRD, "D", id="one from before a failover"),
-        pytest.param(at(350), choice.Lineage(1), "C", id="what was cut off, on its own timeline"),
+        pytest.param(at(450), SECOND, "D", id="latest backup on the target timeline"),
+        pytest.param(at(350), SECOND, "B", id="skips a backup taken after the branch point of a restore"),
+        pytest.param(choice.Target(), THIRD, "D", id="backup from before a failover"),
+        pytest.param(at(350), choice.Lineage(1), "C", id="abandoned history, on its own timeline"),
     ],
 )
-def test_a_way_leads_from_the_backup_to_the_timeline(
+def test_chosen_backup_is_in_the_history_of_the_target_timeline(
     target: choice.Target, lineage: choice.Lineage, chosen: str
 ) -> None:
-    assert choice.choose(target, choice.Stock(GOOD, BACKUPS, {"77": lineage})).label == chosen
+    assert choice.choose(target, choice.Stock(REACHABLE, BACKUPS, {"77": lineage})).label == chosen
 
 
-def test_a_damaged_backup_is_taken_by_name_only() -> None:
-    stock = choice.Stock(GOOD, (backup("A", 100), backup("B", 200, damaged=True)))
+def test_corrupt_backup_is_chosen_only_by_label() -> None:
+    stock = choice.Stock(REACHABLE, (backup("A", 100), backup("B", 200, damaged=True)))
     assert choice.choose(choice.Target(), stock).label == "A"
     assert choice.choose(choice.Target(), stock, "B").label == "B"
 
 
-def test_a_history_tells_where_each_older_timeline_was_left() -> None:
+def test_parse_history_reads_the_branch_point_of_each_older_timeline() -> None:
     text = "1\t0/5000000\tno recovery target specified\n\n2\t1/A0\tbefore 2026-11-21 11:00:00+00\n"
     assert choice.parse_history(3, text) == choice.Lineage(3, {1: 0x5000000, 2: 0x1000000A0})
 
@@ -146,24 +146,36 @@ def test_a_history_tells_where_each_older_timeline_was_left() -> None:
     [
         (
             at(50),
-            choice.Stock(GOOD, BACKUPS),
+            choice.Stock(REACHABLE, BACKUPS),
             None,
             "no backup ends before time .*the oldest, A, ended at 1970-01-01 00:01",
         ),
-        (at(150), choice.Stock(FIRST_AWAY, BACKUPS[:2]), None, "no backup in the repositories.*repository 1: .Host"),
-        (at(150), choice.Stock(FIRST_AWAY[:1], BACKUPS), None, "no repository can be read: repository 1: .Host"),
+        (
+            at(150),
+            choice.Stock(FIRST_UNREACHABLE, BACKUPS[:2]),
+            None,
+            "no backup in the repositories.*repository 1: .Host",
+        ),
+        (at(150), choice.Stock(FIRST_UNREACHABLE[:1], BACKUPS), None, "no repository can be read: repository 1: .Host"),
         (at(150), choice.Stock((), ()), None, "none is configured"),
-        (choice.Target(), choice.Stock(GOOD, BACKUPS), "Z", "there is no backup Z; there are D, C, B, A"),
-        (choice.Target(), choice.Stock(GOOD, (backup("A", 100, damaged=True),)), None, "damaged pages in A; .*name it"),
+        (choice.Target(), choice.Stock(REACHABLE, BACKUPS), "Z", "there is no backup Z; there are D, C, B, A"),
         (
             choice.Target(),
-            choice.Stock(GOOD, BACKUPS[3:4], {"77": SECOND}),
+            choice.Stock(REACHABLE, (backup("A", 100, damaged=True),)),
+            None,
+            "damaged pages in A; .*name it",
+        ),
+        (
+            choice.Target(),
+            choice.Stock(REACHABLE, BACKUPS[3:4], {"77": SECOND}),
             None,
             r"no way leads to the newest state from C \(timeline 1\)",
         ),
     ],
 )
-def test_no_backup_fits(target: choice.Target, stock: choice.Stock, label: str | None, reason: str) -> None:
+def test_choose_explains_why_no_backup_is_usable(
+    target: choice.Target, stock: choice.Stock, label: str | None, reason: str
+) -> None:
     with pytest.raises(Failed, match=reason):
         choice.choose(target, stock, label)
 
@@ -197,9 +209,9 @@ INFO = [
 ]
 
 
-def test_what_pgbackrest_says_is_read() -> None:
+def test_parse_info_reads_repositories_archives_and_backups() -> None:
     stock = choice.parse_info(json.dumps(INFO), "lab")
-    assert [one.problem for one in stock.repositories] == ["", "[CryptoError] wrong key", ""]
+    assert [repository.problem for repository in stock.repositories] == ["", "[CryptoError] wrong key", ""]
     assert stock.repositories[0].newest_wal == {"77": "00000001000000000000000A"}
     assert stock.repositories[0].archives["77"] == ["17-1"]
     (found,) = stock.backups
@@ -209,7 +221,7 @@ def test_what_pgbackrest_says_is_read() -> None:
 
 
 @pytest.mark.parametrize(("text", "reason"), [("oops", "no JSON"), ("[]", "knows the stanza 'lab'")])
-def test_an_answer_without_the_stanza_is_refused(text: str, reason: str) -> None:
+def test_parse_info_rejects_invalid_json_and_a_missing_stanza(text: str, reason: str) -> None:
     with pytest.raises(Failed, match=reason):
         choice.parse_info(text, "lab")
 
@@ -225,7 +237,7 @@ def test_an_answer_without_the_stanza_is_refused(text: str, reason: str) -> None
         ),
     ],
 )
-def test_recovery_waits_at_its_target(target: choice.Target, options: list[str]) -> None:
+def test_restore_arguments_pause_recovery_at_the_target(target: choice.Target, options: list[str]) -> None:
     assert choice.arguments(target, backup("A", 1)) == ["--set=A", "--repo=1", *options]
 
 
@@ -237,11 +249,11 @@ def test_recovery_waits_at_its_target(target: choice.Target, options: list[str])
         (18, "16/B374D848", "0000001200000016000000B3"),
     ],
 )
-def test_the_segment_of_a_place(timeline: int, lsn: str, name: str) -> None:
+def test_segment_names_the_wal_file_for_an_lsn(timeline: int, lsn: str, name: str) -> None:
     assert choice.segment(timeline, lsn) == name
 
 
-def test_the_newest_segment_of_a_timeline_and_of_all() -> None:
+def test_newest_wal_is_found_per_timeline_and_across_timelines() -> None:
     repositories = [
         choice.Repository(1, "", {"77": "000000010000000000000003"}),
         choice.Repository(2, "", {"77": "000000010000000000000005"}),
@@ -254,5 +266,5 @@ def test_the_newest_segment_of_a_timeline_and_of_all() -> None:
 
 
 @pytest.mark.parametrize(("text", "number"), [("16/B374D848", 0x16B374D848), ("", 0)])
-def test_lsn(text: str, number: int) -> None:
+def test_parse_lsn_returns_an_integer(text: str, number: int) -> None:
     assert choice.parse_lsn(text) == number

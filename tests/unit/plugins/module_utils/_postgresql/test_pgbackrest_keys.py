@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What opens a pgBackRest repository, phase by phase, and at every moment in between."""
+"""Which passphrases open a pgBackRest repository in each rotation phase, and at every step in between."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ TEXT = "[backrest]\n"
 
 
 class Repository(keys.Repository):
-    """A repository that is a table: of each file the passphrase and the text. Every state that it was in is kept."""
+    """An in-memory repository that maps each file to its passphrase and content. It records every state."""
 
     def __init__(self, **passphrases: str) -> None:
         super().__init__("a", "lab")
@@ -33,8 +33,8 @@ class Repository(keys.Repository):
         self.__dict__.update(table=table, states=[dict(table)])
 
     def get(self, file: str, passphrase: str) -> str | None:
-        known, text = self.__dict__["table"].get(file, ("", ""))
-        return text if known == passphrase else None
+        file_passphrase, text = self.__dict__["table"].get(file, ("", ""))
+        return text if file_passphrase == passphrase else None
 
     def put(self, file: str, text: str, passphrase: str) -> None:
         self.__dict__["table"][file] = (passphrase, text)
@@ -45,11 +45,11 @@ class Repository(keys.Repository):
 
     @property
     def open_to(self) -> list[tuple[str, ...]]:
-        """For each file and its copy the passphrases."""
+        """The passphrases of each info file and its .copy file."""
         return [tuple(self.__dict__["table"][name][0] for name in (file, f"{file}.copy")) for file in (ARCHIVE, BACKUP)]
 
     def always(self, *passphrases: str) -> bool:
-        """Whether in every state one of each pair was open to each of these passphrases."""
+        """Whether each of these passphrases opened one file of each pair in every recorded state."""
         return all(
             passphrase in (state[file][0], state[f"{file}.copy"][0])
             for state in self.__dict__["states"]
@@ -67,54 +67,58 @@ def repository(pair: tuple[str, str]) -> Repository:
     [
         pytest.param(("old", "old"), Passphrases("old", "new"), ("old", "new"), "old", id="added"),
         pytest.param(("old", "new"), Passphrases("new", "old"), ("new", "old"), "old", id="switched"),
-        pytest.param(("old", "old"), Passphrases("new", "old"), ("new", "old"), "old", id="a copy wrote the old one"),
+        pytest.param(
+            ("old", "old"), Passphrases("new", "old"), ("new", "old"), "old", id="a backup wrote the old passphrase"
+        ),
         pytest.param(("new", "old"), Passphrases("new", "", "old"), ("new", "new"), "new", id="retired"),
         pytest.param(("old", "new"), Passphrases("old", "", "new"), ("old", "old"), "old", id="aborted early"),
         pytest.param(("new", "old"), Passphrases("old", "new"), ("old", "new"), "new", id="aborted late"),
-        pytest.param(("new", "old"), Passphrases("new", "old"), ("new", "old"), "new", id="again"),
+        pytest.param(("new", "old"), Passphrases("new", "old"), ("new", "old"), "new", id="rerun"),
     ],
 )
-def test_phases(before: tuple[str, str], passphrases: Passphrases, after: tuple[str, str], in_use: str) -> None:
-    """in_use: what members have while it is done."""
-    found = repository(before)
-    tried = repository(before)
-    assert keys.ensure(tried, passphrases, check=True) is (before != after)
-    assert tried.open_to == [before, before]
-    assert keys.ensure(found, passphrases, check=False) is (before != after)
-    assert found.open_to == [after, after]
-    assert found.always(in_use)
-    assert not [*keys.closed(found, passphrases), *keys.still_open(found, passphrases)]
-    assert not keys.ensure(found, passphrases, check=False)
+def test_each_rotation_phase_keeps_the_passphrase_in_use_valid(
+    before: tuple[str, str], passphrases: Passphrases, after: tuple[str, str], in_use: str
+) -> None:
+    """in_use: the passphrase that the members use while the phase runs."""
+    repo = repository(before)
+    check_mode_repo = repository(before)
+    assert keys.ensure(check_mode_repo, passphrases, check=True) is (before != after)
+    assert check_mode_repo.open_to == [before, before]
+    assert keys.ensure(repo, passphrases, check=False) is (before != after)
+    assert repo.open_to == [after, after]
+    assert repo.always(in_use)
+    assert not [*keys.closed(repo, passphrases), *keys.still_open(repo, passphrases)]
+    assert not keys.ensure(repo, passphrases, check=False)
 
 
-def test_a_copy_that_is_behind_is_made_like_its_file() -> None:
-    found = repository(("new", "new"))
-    found.put(f"{BACKUP}.copy", f"{TEXT}older\n", "new")
-    assert keys.ensure(found, Passphrases("new"), check=False)
-    assert found.get(f"{BACKUP}.copy", "new") == found.get(BACKUP, "new")
+def test_stale_info_copy_is_rewritten_from_the_info_file() -> None:
+    repo = repository(("new", "new"))
+    repo.put(f"{BACKUP}.copy", f"{TEXT}older\n", "new")
+    assert keys.ensure(repo, Passphrases("new"), check=False)
+    assert repo.get(f"{BACKUP}.copy", "new") == repo.get(BACKUP, "new")
 
 
-def test_a_file_that_is_lost_comes_from_its_copy() -> None:
-    found = repository(("old", "old"))
-    del found.__dict__["table"][BACKUP]
-    assert keys.ensure(found, Passphrases("old"), check=False)
-    assert found.get(BACKUP, "old") == found.get(f"{BACKUP}.copy", "old")
+def test_missing_info_file_is_restored_from_its_copy() -> None:
+    repo = repository(("old", "old"))
+    del repo.__dict__["table"][BACKUP]
+    assert keys.ensure(repo, Passphrases("old"), check=False)
+    assert repo.get(BACKUP, "old") == repo.get(f"{BACKUP}.copy", "old")
 
 
-def test_what_no_passphrase_opens_is_left_alone() -> None:
-    found = repository(("stranger", "stranger"))
+def test_repository_with_an_unknown_passphrase_fails_unchanged() -> None:
+    repo = repository(("stranger", "stranger"))
     with pytest.raises(Failed, match=r"store a: archive/lab/archive\.info: no passphrase of the secret opens it"):
-        keys.ensure(found, Passphrases("new", "old"), check=False)
-    assert found.open_to == [("stranger", "stranger")] * 2
+        keys.ensure(repo, Passphrases("new", "old"), check=False)
+    assert repo.open_to == [("stranger", "stranger")] * 2
 
 
-def test_a_repository_that_is_not_there_yet() -> None:
-    found = Repository()
-    assert not keys.ensure(found, Passphrases("new", "old"), check=False)
-    assert not [*keys.closed(found, Passphrases("new", "old")), *keys.still_open(found, Passphrases("new", "", "old"))]
+def test_uninitialized_repository_needs_no_change() -> None:
+    repo = Repository()
+    assert not keys.ensure(repo, Passphrases("new", "old"), check=False)
+    assert not [*keys.closed(repo, Passphrases("new", "old")), *keys.still_open(repo, Passphrases("new", "", "old"))]
 
 
-def test_what_should_be_open_and_what_should_not() -> None:
+def test_missing_new_and_still_valid_old_passphrases_are_reported() -> None:
     assert [
         problem.rpartition(": ")[2] for problem in keys.closed(repository(("old", "old")), Passphrases("old", "new"))
     ] == ["a passphrase that should open it does not"] * 2
@@ -125,7 +129,7 @@ def test_what_should_be_open_and_what_should_not() -> None:
 
 
 @pytest.mark.parametrize(
-    ("done", "text"),
+    ("result", "text"),
     [
         (Done(0, f"{TEXT}x", ""), f"{TEXT}x"),
         (Done(95, "", "unable to flush"), None),
@@ -134,30 +138,34 @@ def test_what_should_be_open_and_what_should_not() -> None:
         (Done(0, "\x00garbage", ""), None),
     ],
 )
-def test_reading(monkeypatch: pytest.MonkeyPatch, done: Done, text: str | None) -> None:
+def test_get_returns_the_content_or_none_if_it_cannot_be_decrypted(
+    monkeypatch: pytest.MonkeyPatch, result: Done, text: str | None
+) -> None:
     def run(argv: list[str], *, env: dict[str, str], **_: object) -> Done:
         assert "sesame" not in " ".join(argv)
         assert env == {"PGBACKREST_REPO1_CIPHER_PASS": "sesame"}
-        return done
+        return result
 
     monkeypatch.setattr(keys, "run", run)
     assert keys.Repository("a", "lab").get(BACKUP, "sesame") == text
 
 
 @pytest.mark.parametrize(
-    ("done", "reason"),
+    ("result", "reason"),
     [
         (Done(42, "", "ERROR: [042]: no host"), r"store a: backup/lab/backup\.info: ERROR: .042.: no host"),
         (Done(0, f"{TEXT}\ufffd", ""), "holds what is no text"),
     ],
 )
-def test_reading_that_fails(monkeypatch: pytest.MonkeyPatch, done: Done, reason: str) -> None:
-    monkeypatch.setattr(keys, "run", lambda *_, **__: done)
+def test_get_raises_on_other_errors_and_on_non_text_content(
+    monkeypatch: pytest.MonkeyPatch, result: Done, reason: str
+) -> None:
+    monkeypatch.setattr(keys, "run", lambda *_, **__: result)
     with pytest.raises(Failed, match=reason):
         keys.Repository("a", "lab").get(BACKUP, "sesame")
 
 
-def test_a_copy_that_is_being_made_is_waited_for(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_backup_lock_times_out_while_a_backup_is_running(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(keys, "LOCK", tmp_path / "run.lock")
     with keys.no_copy_is_made(0):
         pass

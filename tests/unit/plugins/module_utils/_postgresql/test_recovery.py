@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A server that recovers by itself: its settings, and what its end means."""
+"""A standalone server in recovery: its settings, and the diagnosis when recovery ends."""
 
 from __future__ import annotations
 
@@ -14,13 +14,13 @@ PLACE = recovery.Place("/bin", "/data", "drill", "lab", archive=False)
 CONTROL = recovery.parse_controldata("max_connections setting:              150\nmax_worker_processes setting: 8\n")
 
 
-def test_settings_keep_everybody_out_and_suffice_for_the_backup_and_for_today() -> None:
-    wanted = recovery.settings(PLACE, CONTROL, {"max_connections": 200, "work_mem": "4MB"}, "/access")
-    assert wanted["max_connections"] == "200"
-    assert wanted["max_worker_processes"] == "8"
-    assert {wanted[name] for name in ("listen_addresses", "primary_conninfo", "synchronous_standby_names")} == {""}
-    assert (wanted["archive_mode"], wanted["archive_command"]) == ("off", "/bin/false")
-    assert "work_mem" not in wanted
+def test_settings_isolate_the_server_and_cover_backup_and_current_limits() -> None:
+    settings = recovery.settings(PLACE, CONTROL, {"max_connections": 200, "work_mem": "4MB"}, "/access")
+    assert settings["max_connections"] == "200"
+    assert settings["max_worker_processes"] == "8"
+    assert {settings[name] for name in ("listen_addresses", "primary_conninfo", "synchronous_standby_names")} == {""}
+    assert (settings["archive_mode"], settings["archive_command"]) == ("off", "/bin/false")
+    assert "work_mem" not in settings
 
 
 @pytest.mark.parametrize(
@@ -31,12 +31,12 @@ def test_settings_keep_everybody_out_and_suffice_for_the_backup_and_for_today() 
         ({"max_connections": "149", "max_worker_processes": "9"}, ["max_connections"]),
     ],
 )
-def test_a_server_that_the_wal_has_outgrown(running: dict[str, str], names: list[str]) -> None:
+def test_outgrown_lists_settings_lower_than_the_wal_requires(running: dict[str, str], names: list[str]) -> None:
     assert recovery.outgrown(CONTROL, running) == names
 
 
 @pytest.mark.parametrize(
-    ("words", "target", "reason"),
+    ("log", "target", "reason"),
     [
         (
             "FATAL:  recovery ended before configured recovery target was reached",
@@ -52,36 +52,34 @@ def test_a_server_that_the_wal_has_outgrown(running: dict[str, str], names: list
         ("", choice.Target(), "the server said nothing"),
     ],
 )
-def test_why_recovery_ended(words: str, target: choice.Target, reason: str) -> None:
-    assert reason in recovery.judge(words, target)
+def test_judge_explains_why_recovery_ended(log: str, target: choice.Target, reason: str) -> None:
+    assert reason in recovery.judge(log, target)
 
 
 @pytest.mark.parametrize(
-    ("newest", "timeline", "complaint"),
+    ("newest", "timeline", "expected"),
     [
-        pytest.param("00000001000000000000000E", 0, "", id="all there is"),
+        pytest.param("00000001000000000000000E", 0, "", id="all WAL replayed"),
         pytest.param("00000001000000000000000F", 0, "the segment after it is missing", id="a later segment"),
-        pytest.param(
-            "00000002000000000000000E", 0, "go on until 00000002", id="a later timeline, which one store knows"
-        ),
-        pytest.param("00000002000000000000000E", 1, "", id="the timeline that was asked for"),
+        pytest.param("00000002000000000000000E", 0, "go on until 00000002", id="a later timeline in one store"),
+        pytest.param("00000002000000000000000E", 1, "", id="the requested timeline"),
         pytest.param("", 0, "", id="no WAL at all"),
     ],
 )
-def test_what_is_missing_in_the_wal_is_not_taken_for_its_end(newest: str, timeline: int, complaint: str) -> None:
+def test_gap_in_the_wal_is_not_mistaken_for_the_end_of_the_wal(newest: str, timeline: int, expected: str) -> None:
     backup = choice.Backup("A", 1, "full", 1, 2, 3, 1, damaged=False, system="77")
     reached = recovery.Reached("", "0/F000000", 1, "recovered")
     repositories = [
         choice.Repository(1, "", {"77": "00000001000000000000000E"}),
         choice.Repository(2, "", {"77": newest} if newest else {}),
     ]
-    said = recovery.complete(reached, repositories, backup, timeline)
-    assert complaint in said
-    assert bool(said) is bool(complaint)
+    message = recovery.complete(reached, repositories, backup, timeline)
+    assert expected in message
+    assert bool(message) is bool(expected)
 
 
-def test_wal_comes_from_every_repository() -> None:
-    """What pgBackRest writes itself names the repository of the backup."""
+def test_restore_command_fetches_wal_from_every_repository() -> None:
+    """The restore_command that pgBackRest writes itself names the repository of the backup."""
     command = recovery.settings(PLACE, CONTROL, {}, "/access")["restore_command"]
     assert command.startswith("pgbackrest ")
     assert "--repo=" not in command

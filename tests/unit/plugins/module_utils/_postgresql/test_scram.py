@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Cases for the SCRAM verifiers. The integration tests check them against libpq and a real server."""
+"""SCRAM verifiers. The integration tests check them against libpq and a real server."""
 
 from __future__ import annotations
 
@@ -19,15 +19,15 @@ RFC7677 = (
 )
 
 
-def test_make_gives_the_verifier_of_the_rfc() -> None:
+def test_make_produces_the_rfc_7677_verifier() -> None:
     assert str(scram.make("pencil", salt=SALT)) == RFC7677
 
 
-def test_make_takes_a_new_salt_each_time() -> None:
+def test_make_uses_a_new_salt_each_time() -> None:
     assert scram.make("pencil") != scram.make("pencil")
 
 
-def test_parse_reads_what_make_writes() -> None:
+def test_verifier_round_trips_through_parse() -> None:
     verifier = scram.make("a password", iterations=10000)
     assert scram.parse(str(verifier)) == verifier
 
@@ -46,7 +46,7 @@ def test_parse_reads_what_make_writes() -> None:
         RFC7677.replace("WG5d8oPm3OtcPnkdi4Uo7BkeZkBFzpcXkuLmtbsT4qY=", "AAAA"),
     ],
 )
-def test_parse_refuses_everything_else(text: str) -> None:
+def test_parse_returns_none_for_an_invalid_verifier(text: str) -> None:
     assert scram.parse(text) is None
 
 
@@ -63,7 +63,9 @@ def test_parse_refuses_everything_else(text: str) -> None:
         ("pencil", "pencil", False),
     ],
 )
-def test_matches(stored: str | None, wanted: str, same: bool) -> None:
+def test_matches_compares_a_stored_verifier_to_a_password_or_verifier(
+    stored: str | None, wanted: str, same: bool
+) -> None:
     assert scram.matches(stored, wanted) is same
 
 
@@ -73,13 +75,13 @@ def test_matches(stored: str | None, wanted: str, same: bool) -> None:
         ("pencil", "pencil"),
         ("I\u00adX", "IX"),  # RFC 4013 section 3, example 1: soft hyphen mapped to nothing
         ("user", "user"),  # example 2
-        ("USER", "USER"),  # example 3: case stays
+        ("USER", "USER"),  # example 3: case is preserved
         ("\u00aa", "a"),  # example 4: NFKC
         ("\u2168", "IX"),  # example 5
-        ("\u0627\u0031", "\u0627\u0031"),  # example 7: wrong in both directions, so it is used as it is
+        ("\u0627\u0031", "\u0627\u0031"),  # example 7: fails the bidirectional check, so it is used as is
         ("a\u00a0b", "a b"),  # a space that is not ASCII
-        ("a\u200bb", "a b"),  # in both tables: PostgreSQL looks at spaces first
-        ("\u00ad", "\u00ad"),  # nothing would be left
+        ("a\u200bb", "a b"),  # in both mapping tables: PostgreSQL checks for spaces first
+        ("\u00ad", "\u00ad"),  # the result would be empty
         ("pa\u0308ss", "p\u00e4ss"),
         ("bell\u0007", "bell\u0007"),  # ASCII is never prepared
         ("\u00e4\u0007", "\u00e4\u0007"),  # a prohibited character: used as it is
@@ -87,5 +89,5 @@ def test_matches(stored: str | None, wanted: str, same: bool) -> None:
         ("\u0627\u00ab\u0628", "\u0627\u00ab\u0628"),
     ],
 )
-def test_prepare(password: str, prepared: str) -> None:
+def test_prepare_applies_saslprep_as_postgresql_does(password: str, prepared: str) -> None:
     assert scram.prepare(password) == prepared.encode()

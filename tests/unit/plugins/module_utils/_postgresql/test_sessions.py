@@ -20,7 +20,7 @@ C,pgbouncer,pgbouncer,none,active,unix,6432,psql,
 """
 
 
-def test_reading() -> None:
+def test_sessions_are_parsed_from_pg_stat_activity_and_show_clients() -> None:
     assert parse_activity(ACTIVITY) == [
         Session("app_a", "10.77.3.101", "orders", "server"),
         Session("replicator", "10.77.2.11", "data-b1", "server"),
@@ -31,23 +31,23 @@ def test_reading() -> None:
     assert parse_activity(pooler, local=True) == [Session("pgbouncer_b", "here", "", "server")]
 
 
-def test_waiting() -> None:
-    both = parse_activity(ACTIVITY) + parse_clients(CLIENTS)
-    looks = [both, both[:1], []]
-    assert wait(["app_a"], lambda: looks.pop(0), timeout=60, pause=0) == []
-    assert looks == []
-    assert len(wait(["app_a"], lambda: both, timeout=0)) == 3
-    assert wait(["app_b"], lambda: both, timeout=60) == []
+def test_wait_polls_until_the_users_disconnect_or_the_timeout_expires() -> None:
+    sessions = parse_activity(ACTIVITY) + parse_clients(CLIENTS)
+    polls = [sessions, sessions[:1], []]
+    assert wait(["app_a"], lambda: polls.pop(0), timeout=60, pause=0) == []
+    assert polls == []
+    assert len(wait(["app_a"], lambda: sessions, timeout=0)) == 3
+    assert wait(["app_b"], lambda: sessions, timeout=60) == []
 
 
-def test_one_who_comes_back_within_the_quiet_time_is_waited_for() -> None:
-    both = parse_activity(ACTIVITY)
-    looks = [[], both, [], [], [], [], [], []]
-    assert wait(["app_a"], lambda: looks.pop(0), timeout=60, quiet=0.05, pause=0.03) == []
-    assert len(looks) == 3
+def test_reconnect_during_the_quiet_period_extends_the_wait() -> None:
+    sessions = parse_activity(ACTIVITY)
+    polls = [[], sessions, [], [], [], [], [], []]
+    assert wait(["app_a"], lambda: polls.pop(0), timeout=60, quiet=0.05, pause=0.03) == []
+    assert len(polls) == 3
 
 
-def test_telling() -> None:
+def test_session_summary_counts_connections_by_user_and_source() -> None:
     assert told(parse_clients(CLIENTS)[:2] + parse_activity(ACTIVITY)[1:]) == (
         "app_a 2 times from 10.77.3.101 (orders) at the pooler, "
         "replicator 1 times from 10.77.2.11 (data-b1) at the server"

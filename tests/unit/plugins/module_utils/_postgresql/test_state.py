@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Cases for the plan: a reading of the server and what is wanted in, statements out."""
+"""Planning SQL statements from the current state of the server and the desired state."""
 
 from __future__ import annotations
 
@@ -40,7 +40,7 @@ def _acl(**roles: str) -> Mapping[str, frozenset[str]]:
 
 
 def _granted(*grantors: str, options: str = "INHERIT SET", group: str = "d") -> Mapping[str, Any]:
-    """A membership in group, with the same options from each of them."""
+    """A membership in group, with the same options from each grantor."""
     return {group: {grantor: frozenset(options.split()) for grantor in grantors}}
 
 
@@ -50,7 +50,7 @@ def _database(owner: str = "d", **values: Any) -> ActualDatabase:
 
 
 def _server(**values: Any) -> Server:
-    """A server with role r, and database d with schema s of its owner d."""
+    """A server with role r, database d and schema s. Role d owns the database and the schema."""
     contents = Contents(
         schemas={"public": FRESH.schemas["public"], "s": ("d", _acl(d="CREATE USAGE"))}, extensions=FRESH.extensions
     )
@@ -70,7 +70,7 @@ def _with(contents: Mapping[str, Any], **values: Any) -> Server:
     return replace(server, contents={"d": replace(server.contents["d"], **contents)})
 
 
-def _wanted(
+def _desired(
     database: Mapping[str, Any] | None = None, role: Mapping[str, Any] | None = None, *grants: Mapping[str, Any]
 ) -> Desired:
     databases = {} if database is None else {"d": {"schemas": ["s"], **database}}
@@ -87,7 +87,7 @@ def _table(name: str = "t", owner: str = "d", **acl: str) -> Thing:
     return Thing("tables", "s", name, f"s.{name}", owner, _acl(**acl))
 
 
-def test_from_nothing() -> None:
+def test_plan_creates_roles_database_and_grants_on_an_empty_server() -> None:
     desired = parse(
         {
             "orders": {
@@ -150,7 +150,7 @@ PENCIL = str(scram.make("pencil"))
 
 
 @pytest.mark.parametrize(
-    ("actual", "wanted", "statements"),
+    ("actual", "declared", "statements"),
     [
         (ActualRole(Attributes()), {}, []),
         (ActualRole(Attributes(login=True)), {}, ['ALTER ROLE "r" WITH NOLOGIN']),
@@ -236,31 +236,33 @@ PENCIL = str(scram.make("pencil"))
         ),
     ],
 )
-def test_one_role(actual: ActualRole, wanted: dict[str, Any], statements: list[str]) -> None:
+def test_plan_reconciles_role_attributes_password_settings_and_groups(
+    actual: ActualRole, declared: dict[str, Any], statements: list[str]
+) -> None:
     server = _server()
     monitor = ActualRole(Attributes())
-    assert _sql(replace(server, roles={**server.roles, "r": actual, "pg_monitor": monitor}), _wanted(None, wanted)) == (
-        statements
-    )
+    assert _sql(
+        replace(server, roles={**server.roles, "r": actual, "pg_monitor": monitor}), _desired(None, declared)
+    ) == (statements)
 
 
 def test_memberships_before_16_have_no_grantor() -> None:
     server = _server(version=150000)
     actual = ActualRole(Attributes(), member_of=_granted("a"))
-    assert _sql(replace(server, roles={**server.roles, "r": actual}), _wanted(None, {})) == ['REVOKE "d" FROM "r"']
+    assert _sql(replace(server, roles={**server.roles, "r": actual}), _desired(None, {})) == ['REVOKE "d" FROM "r"']
 
 
 def test_an_undeclared_role_is_left_alone() -> None:
     server = _server()
     other = ActualRole(Attributes(superuser=True), settings={"x": "1"}, member_of=_granted("postgres"))
-    assert _sql(replace(server, roles={**server.roles, "other": other}), _wanted({"revoke_public": False})) == []
+    assert _sql(replace(server, roles={**server.roles, "other": other}), _desired({"revoke_public": False})) == []
 
 
 # --- Databases and schemas -----------------------------------------------------------------------------------------
 
 
 @pytest.mark.parametrize(
-    ("server", "wanted", "statements"),
+    ("server", "declared", "statements"),
     [
         (_server(), {}, []),
         (_server(), {"encoding": "utf8", "locale": "C.utf8", "provider": "libc"}, []),
@@ -308,22 +310,24 @@ def test_an_undeclared_role_is_left_alone() -> None:
         ),
         (_with({"schemas": {"s": ("d", _acl(public="USAGE"))}}), {}, []),
         (_with({"schemas": {"public": ("x", _acl(public="USAGE", r="CREATE")), "s": ("d", {})}}), {}, []),
-        # Another role's grants are no business of ours.
+        # Grants to other roles are not managed.
         (_server(databases={"d": _database(acl=_acl(d="CREATE CONNECT TEMPORARY", other="CONNECT"))}), {}, []),
     ],
 )
-def test_one_database(server: Server, wanted: dict[str, Any], statements: list[str]) -> None:
-    assert _sql(server, _wanted(wanted)) == statements
+def test_plan_reconciles_database_schemas_extensions_and_public_access(
+    server: Server, declared: dict[str, Any], statements: list[str]
+) -> None:
+    assert _sql(server, _desired(declared)) == statements
 
 
 # --- Grants --------------------------------------------------------------------------------------------------------
 
 SELECT = {"schema": "s", "objects": "tables", "privileges": ["SELECT"]}
-REACH = ['GRANT CONNECT ON DATABASE "d" TO "r"', 'GRANT USAGE ON SCHEMA "s" TO "r"']
+ACCESS_GRANTS = ['GRANT CONNECT ON DATABASE "d" TO "r"', 'GRANT USAGE ON SCHEMA "s" TO "r"']
 
 
-def _reached(*things: Thing, **contents: Any) -> Server:
-    """A server on which r may connect to d and use s already."""
+def _server_with_access(*things: Thing, **contents: Any) -> Server:
+    """A server on which r already has CONNECT on d and USAGE on s."""
     schemas = {"public": FRESH.schemas["public"], "s": ("d", _acl(d="CREATE USAGE", r="USAGE"))}
     databases = {"d": _database(acl=_acl(d="CREATE CONNECT TEMPORARY", r="CONNECT"))}
     return _with({"schemas": schemas, "things": things, **contents}, databases=databases)
@@ -334,105 +338,109 @@ def _reached(*things: Thing, **contents: Any) -> Server:
     [
         (_server(), [{"privileges": ["CONNECT"]}], ['GRANT CONNECT ON DATABASE "d" TO "r"']),
         (_server(), [{"privileges": ["ALL"]}], ['GRANT CONNECT, CREATE, TEMPORARY ON DATABASE "d" TO "r"']),
-        (_server(), [SELECT], REACH),
-        (_reached(), [SELECT], []),
-        (_reached(), [], ['REVOKE CONNECT ON DATABASE "d" FROM "r"', 'REVOKE USAGE ON SCHEMA "s" FROM "r"']),
+        (_server(), [SELECT], ACCESS_GRANTS),
+        (_server_with_access(), [SELECT], []),
+        (_server_with_access(), [], ['REVOKE CONNECT ON DATABASE "d" FROM "r"', 'REVOKE USAGE ON SCHEMA "s" FROM "r"']),
         (
-            _reached(),
+            _server_with_access(),
             [{"schema": "s", "privileges": ["CREATE"]}],
             ['REVOKE USAGE ON SCHEMA "s" FROM "r"', 'GRANT CREATE ON SCHEMA "s" TO "r"'],
         ),
-        # Tables: all of them.
+        # All tables of a schema.
         (
-            _reached(_table("t"), _table("u", r="SELECT")),
+            _server_with_access(_table("t"), _table("u", r="SELECT")),
             [SELECT],
             ['GRANT SELECT ON ALL TABLES IN SCHEMA "s" TO "r"'],
         ),
-        (_reached(_table("t", r="SELECT"), _table("u", r="SELECT")), [SELECT], []),
+        (_server_with_access(_table("t", r="SELECT"), _table("u", r="SELECT")), [SELECT], []),
         (
-            _reached(_table("t", r="SELECT INSERT"), _table("u", r="SELECT DELETE"), _table("v", r="SELECT INSERT")),
+            _server_with_access(
+                _table("t", r="SELECT INSERT"), _table("u", r="SELECT DELETE"), _table("v", r="SELECT INSERT")
+            ),
             [SELECT],
             ['REVOKE DELETE ON TABLE s.u FROM "r"', 'REVOKE INSERT ON TABLE s.t, s.v FROM "r"'],
         ),
         (
-            _reached(_table("t", r="SELECT")),
+            _server_with_access(_table("t", r="SELECT")),
             [{**SELECT, "privileges": ["INSERT"]}, {**SELECT, "privileges": ["UPDATE"]}],
             [
                 'REVOKE SELECT ON TABLE s.t FROM "r"',
                 'GRANT INSERT, UPDATE ON ALL TABLES IN SCHEMA "s" TO "r"',
             ],
         ),
-        # Its own tables need no grant, and what it has on them is not taken away.
-        (_reached(_table("t", owner="r", r="SELECT INSERT")), [SELECT], []),
-        (_reached(_table("t", r="SELECT", other="DELETE")), [SELECT], []),
-        # Named ones.
+        # A role needs no grant on its own tables, and its privileges on them are not revoked.
+        (_server_with_access(_table("t", owner="r", r="SELECT INSERT")), [SELECT], []),
+        (_server_with_access(_table("t", r="SELECT", other="DELETE")), [SELECT], []),
+        # Named tables.
         (
-            _reached(_table("t"), _table("u")),
+            _server_with_access(_table("t"), _table("u")),
             [{**SELECT, "names": ["t"]}],
             ['GRANT SELECT ON TABLE s.t TO "r"'],
         ),
         (
-            _reached(_table("t"), _table("u", r="SELECT")),
+            _server_with_access(_table("t"), _table("u", r="SELECT")),
             [{**SELECT, "names": ["t"]}],
             ['REVOKE SELECT ON TABLE s.u FROM "r"', 'GRANT SELECT ON TABLE s.t TO "r"'],
         ),
         (
-            _reached(_table("t"), _table("u", r="SELECT")),
+            _server_with_access(_table("t"), _table("u", r="SELECT")),
             [SELECT, {**SELECT, "privileges": ["INSERT"], "names": ["t", "u"]}],
             [
                 'GRANT SELECT ON ALL TABLES IN SCHEMA "s" TO "r"',
                 'GRANT INSERT ON TABLE s.t, s.u TO "r"',
             ],
         ),
-        # Overloaded functions have one name.
+        # Overloaded functions share one name.
         (
-            _reached(
+            _server_with_access(
                 Thing("functions", "s", "f", "s.f(integer)", "d", {}), Thing("functions", "s", "f", "s.f()", "d", {})
             ),
             [{"schema": "s", "objects": "functions", "privileges": ["EXECUTE"], "names": ["f"]}],
             ['GRANT EXECUTE ON ROUTINE s.f(), s.f(integer) TO "r"'],
         ),
         (
-            _reached(Thing("sequences", "s", "q", "s.q", "d", {}), _table("t", r="SELECT")),
+            _server_with_access(Thing("sequences", "s", "q", "s.q", "d", {}), _table("t", r="SELECT")),
             [{"schema": "s", "objects": "sequences", "privileges": ["ALL"]}, SELECT],
             ['GRANT SELECT, UPDATE, USAGE ON ALL SEQUENCES IN SCHEMA "s" TO "r"'],
         ),
         (
-            _reached(_table("t")),
+            _server_with_access(_table("t")),
             [{**SELECT, "privileges": ["ALL"]}],
             [
                 "GRANT DELETE, INSERT, MAINTAIN, REFERENCES, SELECT, TRIGGER, TRUNCATE, UPDATE "
                 'ON ALL TABLES IN SCHEMA "s" TO "r"'
             ],
         ),
-        # Objects that come later.
+        # Default privileges for future objects.
         (
-            _reached(),
+            _server_with_access(),
             [{**SELECT, "default": ["d", "r"]}],
             ['ALTER DEFAULT PRIVILEGES FOR ROLE "d" IN SCHEMA "s" GRANT SELECT ON TABLES TO "r"'],
         ),
-        (_reached(defaults={("d", "s", "tables"): _acl(r="SELECT")}), [{**SELECT, "default": True}], []),
+        (_server_with_access(defaults={("d", "s", "tables"): _acl(r="SELECT")}), [{**SELECT, "default": True}], []),
         (
-            _reached(defaults={("d", "s", "tables"): _acl(r="SELECT", other="SELECT")}),
+            _server_with_access(defaults={("d", "s", "tables"): _acl(r="SELECT", other="SELECT")}),
             [SELECT],
             ['ALTER DEFAULT PRIVILEGES FOR ROLE "d" IN SCHEMA "s" REVOKE SELECT ON TABLES FROM "r"'],
         ),
-        (_reached(defaults={("d", "elsewhere", "tables"): _acl(r="SELECT")}), [SELECT], []),
+        (_server_with_access(defaults={("d", "elsewhere", "tables"): _acl(r="SELECT")}), [SELECT], []),
         # Undeclared schemas.
-        (_reached(replace(_table("t", r="DELETE"), schema="elsewhere")), [SELECT], []),
+        (_server_with_access(replace(_table("t", r="DELETE"), schema="elsewhere")), [SELECT], []),
     ],
 )
-def test_grants_of_a_declared_role(server: Server, grants: list[dict[str, Any]], statements: list[str]) -> None:
-    assert _sql(server, _wanted({}, {}, *grants)) == statements
+def test_privileges_of_a_declared_role_are_granted_and_revoked(
+    server: Server, grants: list[dict[str, Any]], statements: list[str]
+) -> None:
+    assert _sql(server, _desired({}, {}, *grants)) == statements
 
 
 def test_grants_of_an_undeclared_role_are_only_added() -> None:
-    server = _reached(_table("t", r="DELETE"))
-    assert _sql(server, _wanted({}, None, SELECT)) == ['GRANT SELECT ON ALL TABLES IN SCHEMA "s" TO "r"']
-    assert _sql(server, _wanted({}, None)) == []
+    server = _server_with_access(_table("t", r="DELETE"))
+    assert _sql(server, _desired({}, None, SELECT)) == ['GRANT SELECT ON ALL TABLES IN SCHEMA "s" TO "r"']
+    assert _sql(server, _desired({}, None)) == []
 
 
-def test_grants_to_everybody() -> None:
+def test_grants_to_public_use_the_public_keyword() -> None:
     desired = parse({"d": {"schemas": ["s"]}}, {}, [{"role": "public", "database": "d", **SELECT}])
     assert _sql(_with({"things": (_table("t"),)}), desired) == [
         'GRANT CONNECT ON DATABASE "d" TO PUBLIC',
@@ -442,32 +450,34 @@ def test_grants_to_everybody() -> None:
 
 
 def test_all_on_tables_before_17_has_no_maintain() -> None:
-    server = replace(_reached(_table("t")), version=160000)
-    statements = _sql(server, _wanted({}, {}, {**SELECT, "privileges": ["ALL"]}))
+    server = replace(_server_with_access(_table("t")), version=160000)
+    statements = _sql(server, _desired({}, {}, {**SELECT, "privileges": ["ALL"]}))
     assert statements == [
         'GRANT DELETE, INSERT, REFERENCES, SELECT, TRIGGER, TRUNCATE, UPDATE ON ALL TABLES IN SCHEMA "s" TO "r"'
     ]
 
 
-def test_many_tables_take_several_statements() -> None:
+def test_revoke_on_many_tables_is_split_into_batches() -> None:
     tables = [_table(f"t{number:03}", r="DELETE") for number in range(450)]
-    statements = _sql(_reached(*tables), _wanted({}, {}, {**SELECT, "privileges": ["DELETE"], "names": ["t000"]}))
+    statements = _sql(
+        _server_with_access(*tables), _desired({}, {}, {**SELECT, "privileges": ["DELETE"], "names": ["t000"]})
+    )
     assert [statement.count("s.t") for statement in statements] == [200, 200, 49]
 
 
-def test_a_new_owner_takes_the_old_owners_privileges_over() -> None:
+def test_new_owner_inherits_the_privileges_of_the_old_owner() -> None:
     server = _server(databases={"d": _database("r", acl=_acl(r="CREATE CONNECT TEMPORARY"))})
-    assert _sql(server, _wanted({}, {})) == ['ALTER DATABASE "d" OWNER TO "d"']
+    assert _sql(server, _desired({}, {})) == ['ALTER DATABASE "d" OWNER TO "d"']
 
 
-# --- What others have through a role -------------------------------------------------------------------------------
+# --- Memberships and privileges granted by another role ------------------------------------------------------------
 
 
 def _members(**roles: Mapping[str, Any]) -> Server:
     """A server with roles and their memberships."""
     server = _server()
     return replace(
-        server, roles={**server.roles, **{name: ActualRole(Attributes(), **one) for name, one in roles.items()}}
+        server, roles={**server.roles, **{name: ActualRole(Attributes(), **fields) for name, fields in roles.items()}}
     )
 
 
@@ -485,7 +495,7 @@ ADMINS = _granted("postgres", options="ADMIN INHERIT SET")
                 'REVOKE "d" FROM "b" GRANTED BY "a" CASCADE',
                 'DROP ROLE "a"',
             ],
-            id="the one who granted it goes",
+            id="the grantor is dropped",
         ),
         pytest.param(
             _members(a={"member_of": ADMINS}, b={"member_of": _granted("a")}),
@@ -495,13 +505,13 @@ ADMINS = _granted("postgres", options="ADMIN INHERIT SET")
                 'REVOKE "d" FROM "b" GRANTED BY "a" CASCADE',
                 'REVOKE "d" FROM "a" GRANTED BY "postgres"',
             ],
-            id="he leaves the group",
+            id="the grantor leaves the group",
         ),
         pytest.param(
             _members(a={"member_of": ADMINS}, b={"member_of": _granted("a", "postgres")}),
             {"a": {"state": "absent"}, "b": {"member_of": ["d"]}},
             ['REVOKE "d" FROM "b" GRANTED BY "a" CASCADE', 'DROP ROLE "a"'],
-            id="somebody else has granted it too",
+            id="a second grantor exists",
         ),
         pytest.param(
             _members(a={"member_of": ADMINS}, b={"member_of": _granted("a")}),
@@ -513,48 +523,50 @@ ADMINS = _granted("postgres", options="ADMIN INHERIT SET")
                 'REVOKE "d" FROM "b" GRANTED BY "a" CASCADE',
                 'DROP ROLE "a"',
             ],
-            id="he goes, and the other shall not inherit",
+            id="the grantor is dropped and the grantee becomes NOINHERIT",
         ),
         pytest.param(
             _members(a={"member_of": ADMINS}, b={"member_of": _granted("a")}),
             {"a": {"member_of": ["d"]}, "b": {"member_of": ["d"]}},
             [],
-            id="all stay",
+            id="no membership changes",
         ),
     ],
 )
-def test_memberships_outlive_who_granted_them(server: Server, roles: dict[str, Any], statements: list[str]) -> None:
+def test_memberships_outlive_their_grantor(server: Server, roles: dict[str, Any], statements: list[str]) -> None:
     assert _sql(server, parse({}, roles, [])) == statements
-    before = _sql(replace(server, version=150000), parse({}, roles, []))
-    assert not [statement for statement in before if "GRANTED BY" in statement or statement.startswith("GRANT")]
+    before_16 = _sql(replace(server, version=150000), parse({}, roles, []))
+    assert not [statement for statement in before_16 if "GRANTED BY" in statement or statement.startswith("GRANT")]
 
 
-HANDED_ON = Delegated("TABLE s.t", "INSERT", {"x": True, "other": False, "r": False})
-HANDED_OVER = [
+DELEGATED_INSERT = Delegated("TABLE s.t", "INSERT", {"x": True, "other": False, "r": False})
+REGRANTS = [
     'REVOKE GRANT OPTION FOR INSERT ON TABLE s.t FROM "x" CASCADE',
     'GRANT INSERT ON TABLE s.t TO "x" WITH GRANT OPTION',
     'GRANT INSERT ON TABLE s.t TO "other", "r"',
 ]
 
 
-def test_privileges_that_a_third_role_granted() -> None:
-    server = _reached(_table("t", r="SELECT INSERT", x="INSERT", other="INSERT"), delegated=(HANDED_ON,))
-    assert _sql(server, _wanted({}, {}, SELECT)) == [*HANDED_OVER, 'REVOKE INSERT ON TABLE s.t FROM "r"']
-    assert _sql(server, _wanted({}, {}, {**SELECT, "privileges": ["SELECT", "INSERT"]})) == []
-    # Handed over once, or the first would have it again.
+def test_privileges_from_a_third_role_are_regranted_before_a_revoke() -> None:
+    server = _server_with_access(
+        _table("t", r="SELECT INSERT", x="INSERT", other="INSERT"), delegated=(DELEGATED_INSERT,)
+    )
+    assert _sql(server, _desired({}, {}, SELECT)) == [*REGRANTS, 'REVOKE INSERT ON TABLE s.t FROM "r"']
+    assert _sql(server, _desired({}, {}, {**SELECT, "privileges": ["SELECT", "INSERT"]})) == []
+    # Regrant only once, or the first role would get the privilege back.
     both = parse({"d": {"schemas": ["s"]}}, {"r": {}, "x": {}}, [])
     assert [
         item for item in _sql(replace(server, roles={**server.roles, "x": ADMIN}), both) if "ON TABLE s.t" in item
     ] == [
-        *HANDED_OVER,
+        *REGRANTS,
         'REVOKE INSERT, SELECT ON TABLE s.t FROM "r"',
         'REVOKE INSERT ON TABLE s.t FROM "x"',
     ]
 
 
-def test_remove_a_role_that_has_privileges_of_a_third_one() -> None:
-    server = _with({"delegated": (HANDED_ON,)}, dependencies={"r": {("d", "a"): 1}})
-    assert _sql(server, _removal(None, {"r": GONE})) == [*HANDED_OVER, 'DROP OWNED BY "r"', 'DROP ROLE "r"']
+def test_privileges_from_a_third_role_are_regranted_before_drop_role() -> None:
+    server = _with({"delegated": (DELEGATED_INSERT,)}, dependencies={"r": {("d", "a"): 1}})
+    assert _sql(server, _removal(None, {"r": ABSENT})) == [*REGRANTS, 'DROP OWNED BY "r"', 'DROP ROLE "r"']
 
 
 # --- Removal -------------------------------------------------------------------------------------------------------
@@ -564,43 +576,43 @@ def _removal(databases: Any = None, roles: Any = None) -> Desired:
     return parse(databases or {}, roles or {}, [])
 
 
-GONE = {"state": "absent"}
+ABSENT = {"state": "absent"}
 
 
-def test_remove() -> None:
+def test_absent_databases_and_roles_are_dropped() -> None:
     server = _server(dependencies={"r": {("d", "a"): 2, ("", "a"): 1, ("postgres", "a"): 1}})
-    assert _sql(server, _removal({"d": GONE}, {"r": GONE})) == [
+    assert _sql(server, _removal({"d": ABSENT}, {"r": ABSENT})) == [
         'DROP DATABASE "d" WITH (FORCE)',
         'DROP OWNED BY "r"',
         'DROP ROLE "r"',
     ]
     shared = _server(dependencies={"r": {("", "a"): 1}})
-    assert _sql(shared, _removal(None, {"r": GONE})) == ['DROP OWNED BY "r"', 'DROP ROLE "r"']
-    assert _sql(_server(), _removal(None, {"r": GONE})) == ['DROP ROLE "r"']
-    assert _sql(server, _removal({"x": GONE}, {"y": GONE})) == []
+    assert _sql(shared, _removal(None, {"r": ABSENT})) == ['DROP OWNED BY "r"', 'DROP ROLE "r"']
+    assert _sql(_server(), _removal(None, {"r": ABSENT})) == ['DROP ROLE "r"']
+    assert _sql(server, _removal({"x": ABSENT}, {"y": ABSENT})) == []
 
 
-def test_remove_a_database_with_its_data() -> None:
+def test_dropping_a_database_with_tables_requires_drop_data() -> None:
     server = _with({"user_objects": 7})
     with pytest.raises(DesiredError, match=r"databases\.d: shall be absent, but holds 7 tables.*drop_data: true"):
-        _sql(server, _removal({"d": GONE}))
-    assert _sql(server, _removal({"d": {**GONE, "drop_data": True}})) == ['DROP DATABASE "d" WITH (FORCE)']
+        _sql(server, _removal({"d": ABSENT}))
+    assert _sql(server, _removal({"d": {**ABSENT, "drop_data": True}})) == ['DROP DATABASE "d" WITH (FORCE)']
 
 
-def test_remove_a_database_that_nobody_can_open() -> None:
-    half = _server(databases={"d": _database(half_dropped=True, connection_limit=-2)}, contents={})
-    assert _sql(half, _removal({"d": GONE})) == ['DROP DATABASE "d" WITH (FORCE)']
+def test_invalid_database_is_dropped_but_closed_one_needs_drop_data() -> None:
+    half_dropped = _server(databases={"d": _database(half_dropped=True, connection_limit=-2)}, contents={})
+    assert _sql(half_dropped, _removal({"d": ABSENT})) == ['DROP DATABASE "d" WITH (FORCE)']
     closed = _server(databases={"d": _database(closed=True, template=True)}, contents={})
     with pytest.raises(DesiredError, match=r"databases\.d: shall be absent, but takes no connections.*drop_data: true"):
-        _sql(closed, _removal({"d": GONE}))
-    assert _sql(closed, _removal({"d": {**GONE, "drop_data": True}})) == [
+        _sql(closed, _removal({"d": ABSENT}))
+    assert _sql(closed, _removal({"d": {**ABSENT, "drop_data": True}})) == [
         'ALTER DATABASE "d" IS_TEMPLATE false',
         'DROP DATABASE "d" WITH (FORCE)',
     ]
 
 
 @pytest.mark.parametrize(
-    ("wanted", "stored", "icu"),
+    ("declared", "stored", "icu"),
     [
         ("de-DE", "de-DE", {}),
         ("de_DE", "de-DE", {"de_DE": "de-DE"}),
@@ -608,28 +620,28 @@ def test_remove_a_database_that_nobody_can_open() -> None:
         ("de@collation=phonebook", "de-u-co-phonebk", {"de@collation=phonebook": "de-u-co-phonebk"}),
     ],
 )
-def test_one_icu_locale_has_many_spellings(wanted: str, stored: str, icu: dict[str, str]) -> None:
+def test_equivalent_icu_locale_spellings_are_not_a_change(declared: str, stored: str, icu: dict[str, str]) -> None:
     server = _server(databases={"d": _database(provider="icu", locales=(stored,))}, icu=icu)
-    assert _sql(server, _wanted({"locale": wanted, "provider": "icu"})) == []
+    assert _sql(server, _desired({"locale": declared, "provider": "icu"})) == []
     with pytest.raises(DesiredError, match=f"the database exists with {stored}, not fr"):
-        _sql(server, _wanted({"locale": "fr", "provider": "icu"}))
+        _sql(server, _desired({"locale": "fr", "provider": "icu"}))
 
 
-def test_remove_a_role_that_has_a_part_in_a_database_that_nobody_can_open() -> None:
+def test_role_used_in_an_invalid_database_is_dropped_only_with_it() -> None:
     broken = {"d": _database(half_dropped=True)}
     server = _server(databases=broken, contents={}, dependencies={"r": {("d", "a"): 1}})
     with pytest.raises(
         DesiredError, match=r"roles\.r: shall be absent, but has a part in database d, which nobody can"
     ):
-        _sql(server, _removal(None, {"r": GONE}))
-    assert _sql(server, _removal({"d": GONE}, {"r": GONE})) == ['DROP DATABASE "d" WITH (FORCE)', 'DROP ROLE "r"']
+        _sql(server, _removal(None, {"r": ABSENT}))
+    assert _sql(server, _removal({"d": ABSENT}, {"r": ABSENT})) == ['DROP DATABASE "d" WITH (FORCE)', 'DROP ROLE "r"']
 
 
-def test_remove_an_owner() -> None:
+def test_role_that_owns_objects_is_dropped_only_with_their_database() -> None:
     server = _server(dependencies={"r": {("d", "o"): 3}})
     with pytest.raises(DesiredError, match=r"roles\.r: shall be absent, but owns 3 objects in database d.*REASSIGN"):
-        _sql(server, _removal(None, {"r": GONE}))
-    assert _sql(server, _removal({"d": GONE}, {"r": GONE}))[0] == 'DROP DATABASE "d" WITH (FORCE)'
+        _sql(server, _removal(None, {"r": ABSENT}))
+    assert _sql(server, _removal({"d": ABSENT}, {"r": ABSENT}))[0] == 'DROP DATABASE "d" WITH (FORCE)'
 
 
 # --- Refusals ------------------------------------------------------------------------------------------------------
@@ -640,42 +652,46 @@ def test_remove_an_owner() -> None:
     [
         (
             _server(databases={"d": _database(half_dropped=True)}, contents={}),
-            _wanted({}),
+            _desired({}),
             "databases.d: somebody began to drop it, and that was cut off: nobody can open it again. Declare it once",
         ),
         (
             _server(databases={"d": _database(closed=True)}, contents={}),
-            _wanted({}),
+            _desired({}),
             'databases.d: takes no connections; ALTER DATABASE "d" ALLOW_CONNECTIONS true opens it',
         ),
-        (_server(), _wanted({"encoding": "LATIN1"}), "databases.d.encoding: the database exists with UTF8, not LATIN1"),
         (
             _server(),
-            _wanted({"locale": "de_DE.UTF-8"}),
+            _desired({"encoding": "LATIN1"}),
+            "databases.d.encoding: the database exists with UTF8, not LATIN1",
+        ),
+        (
+            _server(),
+            _desired({"locale": "de_DE.UTF-8"}),
             "databases.d.locale: the database exists with C.UTF-8, not de_DE",
         ),
         (
             _server(),
-            _wanted({"locale": "C", "provider": "icu"}),
+            _desired({"locale": "C", "provider": "icu"}),
             "databases.d.provider: the database exists with libc, not icu",
         ),
         (
             _server(),
-            _wanted({"extensions": ["postgis"]}),
+            _desired({"extensions": ["postgis"]}),
             "databases.d.extensions.postgis: not available on the server; name its package in postgresql_packages."
             " Available: pg_trgm, plp",
         ),
         (
             _server(),
-            _wanted({"extensions": {"pg_trgm": {"version": "9"}}}),
+            _desired({"extensions": {"pg_trgm": {"version": "9"}}}),
             "databases.d.extensions.pg_trgm.version: 9 is not available; there are 1.5, 1.6",
         ),
         (
             _server(),
-            _wanted({"extensions": {"pg_trgm": {"schema": "nowhere"}}}),
+            _desired({"extensions": {"pg_trgm": {"schema": "nowhere"}}}),
             "databases.d.extensions.pg_trgm.schema: nowhere does not exist",
         ),
-        (_server(), _wanted(None, {"member_of": ["g"]}), "roles.r.member_of: g does not exist"),
+        (_server(), _desired(None, {"member_of": ["g"]}), "roles.r.member_of: g does not exist"),
         (
             _server(),
             parse({}, {"a": {"member_of": ["b"]}, "b": {"member_of": ["a"]}}, []),
@@ -686,7 +702,7 @@ def test_remove_an_owner() -> None:
             parse({}, {"postgres": {}}, []),
             "roles.postgres: is the role that this module itself logs in with",
         ),
-        (_server(), parse({}, {"postgres": GONE}, []), "roles.postgres: is the role that this module itself"),
+        (_server(), parse({}, {"postgres": ABSENT}, []), "roles.postgres: is the role that this module itself"),
         (
             _server(roles={"postgres": ActualRole(Attributes(login=True))}),
             parse({}, {}, []),
@@ -699,13 +715,13 @@ def test_remove_an_owner() -> None:
         ),
         (
             _server(),
-            _wanted({}, {}, {**SELECT, "default": ["x"]}),
+            _desired({}, {}, {**SELECT, "default": ["x"]}),
             "grants[0].default: x does not exist",
         ),
-        (_server(), _wanted({}, {}, {**SELECT, "names": ["t"]}), "grants[0].names: s.t does not exist in d"),
+        (_server(), _desired({}, {}, {**SELECT, "names": ["t"]}), "grants[0].names: s.t does not exist in d"),
     ],
 )
-def test_refused(server: Server, desired: Desired, problem: str) -> None:
+def test_validate_rejects_a_state_that_the_server_cannot_reach(server: Server, desired: Desired, problem: str) -> None:
     with pytest.raises(DesiredError) as error:
         validate(server, desired)
     assert problem in str(error.value)
@@ -715,7 +731,7 @@ TRIGRAMS = {"pg_trgm": frozenset(("1.5", "1.6"))}
 
 
 @pytest.mark.parametrize(
-    ("offers", "wanted", "problems"),
+    ("offers", "declared", "problems"),
     [
         ({"m1": Offer(TRIGRAMS), "m2": Offer(TRIGRAMS)}, {"locale": "de_DE.UTF-8", "extensions": ["pg_trgm"]}, []),
         (
@@ -734,10 +750,10 @@ TRIGRAMS = {"pg_trgm": frozenset(("1.5", "1.6"))}
         ),
     ],
 )
-def test_every_member_has_what_a_new_database_needs(
-    offers: dict[str, Offer], wanted: dict[str, Any], problems: list[str]
+def test_new_database_needs_its_locale_and_extensions_on_every_member(
+    offers: dict[str, Offer], declared: dict[str, Any], problems: list[str]
 ) -> None:
-    server, desired = _server(offers=offers), parse({"new": wanted}, {}, [])
+    server, desired = _server(offers=offers), parse({"new": declared}, {}, [])
     if not problems:
         validate(server, desired)
         return
@@ -747,10 +763,10 @@ def test_every_member_has_what_a_new_database_needs(
 
 
 @pytest.mark.parametrize(("text", "quoted"), [("a", '"a"'), ('a"b', '"a""b"'), ("A; DROP", '"A; DROP"')])
-def test_ident(text: str, quoted: str) -> None:
+def test_ident_quotes_and_escapes_identifiers(text: str, quoted: str) -> None:
     assert ident(text) == quoted
 
 
 @pytest.mark.parametrize(("text", "quoted"), [("a", "'a'"), ("it's", "'it''s'"), ("a\\'b", " E'a\\\\''b'")])
-def test_literal(text: str, quoted: str) -> None:
+def test_literal_quotes_and_escapes_strings(text: str, quoted: str) -> None:
     assert literal(text) == quoted
