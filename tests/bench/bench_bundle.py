@@ -1,11 +1,11 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What 50 unchanged files cost on one host: `python tests/bench/bench_bundle.py [--host app-c1] [--times 3]`.
+"""Benchmark 50 unchanged files on one host: `python tests/bench/bench_bundle.py [--host app-c1] [--times 3]`.
 
-Three plays, each a whole `ansible-playbook` process over a warm SSH connection, one after the other in every round, so
-that a busy machine slows all of them: a bare `ping`, one `bundle`, and 50 `template` tasks of the same templates.
-Judged is the median of each: bundle <= 1.3 x ping + 0.6 s, and template tasks >= 15 x bundle (issue 3, part 4).
+Times three plays: a bare `ping`, one `bundle`, and 50 `template` tasks with the same templates. Each is a separate
+`ansible-playbook` process over a warm SSH connection. Every round runs all three in turn, so that load on the machine
+affects them equally. The medians must satisfy: bundle <= 1.3 x ping + 0.6 s, and template tasks >= 15 x bundle.
 """
 
 from __future__ import annotations
@@ -35,7 +35,7 @@ listen = {{ address | default('127.0.0.1') }}:{{ port }}
 
 
 def write_role(role: Path) -> None:
-    """50 small templates, the bundle that carries them all, and one template task for each."""
+    """Write a role with 50 small templates, one bundle task for all of them, and one template task for each."""
     (role / f"templates{TARGET}").mkdir(parents=True)
     (role / "tasks").mkdir()
     templates = []
@@ -55,7 +55,7 @@ def write_role(role: Path) -> None:
 
 
 def play(directory: Path, what: str, host: str) -> float:
-    """Run one play; the seconds it took. Exits when it fails, or changes something after the first round."""
+    """Run one play and return its duration in seconds. Exit if it fails, or changes anything after the warm-up."""
     role = {"name": "bench", "tasks_from": what}
     tasks = [{"name": "Do it", "ansible.builtin.import_role": role, "vars": {"ports": [80, 443]}}]
     playbook = directory / f"{what}.yml"
@@ -72,39 +72,39 @@ def play(directory: Path, what: str, host: str) -> float:
         playbook,
     ]
     started = time.monotonic()
-    done = subprocess.run(argv, env=environment, cwd=CHECKOUT, capture_output=True, text=True, check=False)
+    result = subprocess.run(argv, env=environment, cwd=CHECKOUT, capture_output=True, text=True, check=False)
     seconds = time.monotonic() - started
-    if done.returncode:
-        raise SystemExit(f"{what} failed:\n{done.stdout}{done.stderr}")
-    if what in ("bundle", "template") and " changed=0 " not in done.stdout and (directory / "warm").exists():
-        raise SystemExit(f"{what} changed something in a run that had nothing to change:\n{done.stdout}")
+    if result.returncode:
+        raise SystemExit(f"{what} failed:\n{result.stdout}{result.stderr}")
+    if what in ("bundle", "template") and " changed=0 " not in result.stdout and (directory / "warm").exists():
+        raise SystemExit(f"{what} changed something in a run that had nothing to change:\n{result.stdout}")
     return seconds
 
 
 def main() -> None:
-    """Print the medians and their ratios; fail when a promise is not kept."""
+    """Print the medians and their ratio. Fail if a limit is not met."""
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("--host", default="app-c1")
     parser.add_argument("--times", type=int, default=3)
-    given = parser.parse_args()
+    args = parser.parse_args()
     seconds: dict[str, list[float]] = {"ping": [], "bundle": [], "template": []}
     with tempfile.TemporaryDirectory() as name:
         directory = Path(name)
         write_role(directory / "roles" / "bench")
         try:
             for what in seconds:  # warms the connection and puts the files in place
-                play(directory, what, given.host)
+                play(directory, what, args.host)
             (directory / "warm").touch()
-            for _ in range(given.times):
-                for what, taken in seconds.items():
-                    taken.append(play(directory, what, given.host))
+            for _ in range(args.times):
+                for what, durations in seconds.items():
+                    durations.append(play(directory, what, args.host))
         finally:
-            play(directory, "remove", given.host)
-    ping, bundle, template = (statistics.median(taken) for taken in seconds.values())
+            play(directory, "remove", args.host)
+    ping, bundle, template = (statistics.median(durations) for durations in seconds.values())
     limit = 1.3 * ping + 0.6
-    print(f"{FILES} unchanged files on one host, seconds (median of {given.times})")
-    for what, taken in seconds.items():
-        print(f"  {what:<10}{statistics.median(taken):7.2f}   {min(taken):.2f} - {max(taken):.2f}")
+    print(f"{FILES} unchanged files on one host, seconds (median of {args.times})")
+    for what, durations in seconds.items():
+        print(f"  {what:<10}{statistics.median(durations):7.2f}   {min(durations):.2f} - {max(durations):.2f}")
     print(f"  bundle: limit 1.3 x ping + 0.6 = {limit:.2f}; {template / bundle:.1f} times faster than template tasks")
     if bundle > limit or template < 15 * bundle:
         raise SystemExit("too slow: bundle has to be within the limit, and at least 15 times faster")

@@ -1,11 +1,11 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""How long a site's inventory takes to list, and how much memory: `python -m tests.bench.bench_inventory [hosts ...]`.
+"""Benchmark the time and memory to list a site's inventory: `python -m tests.bench.bench_inventory [hosts ...]`.
 
-Every line is one whole `ansible-inventory --list` process on one core, the fastest of three, of a site file with that
-many listed hosts over three zones. CPU seconds are what it takes on a core of its own, and what is judged; the seconds
-on the clock are more where the machine is shared. `--programs` names the directories of further installations.
+Each row is the fastest of three `ansible-inventory --list` processes, pinned to one core, for a site file that lists
+that many hosts in three zones. The limit applies to CPU seconds, which equal the run time on a dedicated core.
+Wall-clock time is higher on a shared machine. `--programs` takes the bin directories of other Ansible installations.
 """
 
 from __future__ import annotations
@@ -25,7 +25,7 @@ LIMIT = 5.0  # seconds for 10,000 hosts: docs/figures.md
 
 
 def site_file(hosts: int) -> Iterator[str]:
-    """Yield the lines of a site file: three database hosts, the rest application hosts, a zone after the other."""
+    """Yield the lines of a site file: three database hosts and the rest application hosts, round-robin over zones."""
     yield "plugin: holdfast.platform.site"
     yield "name: bench"
     yield "domain: bench.internal"
@@ -45,13 +45,13 @@ def site_file(hosts: int) -> Iterator[str]:
 
 
 def listed(program: Path, source: Path) -> tuple[float, float, float]:
-    """List an inventory once on one core. Return CPU seconds, seconds, and the peak of resident memory in MiB."""
+    """List an inventory once on one core. Return CPU seconds, wall-clock seconds and peak resident memory in MiB."""
     environment = os.environ | {
         "ANSIBLE_CONFIG": str(CHECKOUT / "ansible.cfg"),
         "ANSIBLE_COLLECTIONS_PATH": str(CHECKOUT / "collections"),
     }
     core = {min(os.sched_getaffinity(0))}
-    began = time.monotonic()
+    started = time.monotonic()
     process = subprocess.Popen(
         [program, "-i", source, "--list"],
         stdout=subprocess.DEVNULL,
@@ -59,7 +59,7 @@ def listed(program: Path, source: Path) -> tuple[float, float, float]:
     )
     os.sched_setaffinity(process.pid, core)
     _, status, usage = os.wait4(process.pid, 0)
-    seconds = time.monotonic() - began
+    seconds = time.monotonic() - started
     process.returncode = os.waitstatus_to_exitcode(status)
     if process.returncode:
         raise SystemExit(f"{program} failed with {process.returncode}")
@@ -71,21 +71,21 @@ def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("hosts", nargs="*", type=int, default=[1000, 5000, 10000])
     parser.add_argument("--programs", nargs="*", type=Path, default=[Path(sys.executable).parent])
-    given = parser.parse_args()
+    args = parser.parse_args()
     slow = False
     print(f"{'core':<10}{'hosts':>8}{'CPU s':>8}{'clock s':>9}{'CPU ms per host':>17}{'MiB':>6}")
     with tempfile.TemporaryDirectory() as directory:
         source = Path(directory) / "site.yml"
-        for programs in given.programs:
+        for programs in args.programs:
             program = programs / "ansible-inventory"
             version = subprocess.run([program, "--version"], capture_output=True, text=True, check=True).stdout
             core = version.split("core ", 1)[1].split("]", 1)[0]
-            for hosts in given.hosts:
+            for hosts in args.hosts:
                 source.write_text("\n".join(site_file(hosts)) + "\n", encoding="utf-8")
-                used, seconds, memory = min(listed(program, source) for _ in range(3))
-                slow |= hosts <= 10000 and used > LIMIT
-                print(f"{core:<10}{hosts:>8}{used:>8.2f}{seconds:>9.2f}", end="")
-                print(f"{1000 * used / hosts:>17.2f}{memory:>6.0f}", flush=True)
+                cpu_seconds, seconds, memory = min(listed(program, source) for _ in range(3))
+                slow |= hosts <= 10000 and cpu_seconds > LIMIT
+                print(f"{core:<10}{hosts:>8}{cpu_seconds:>8.2f}{seconds:>9.2f}", end="")
+                print(f"{1000 * cpu_seconds / hosts:>17.2f}{memory:>6.0f}", flush=True)
     if slow:
         raise SystemExit(f"more than {LIMIT:g} s for 10,000 hosts or fewer")
 

@@ -1,11 +1,11 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What one lookup of the site model costs: `python -m tests.bench.bench_lookups [hosts ...]`.
+"""Benchmark the lookups of the site model: `python -m tests.bench.bench_lookups [hosts ...]`.
 
-Each figure is the median of 9 evaluations in milliseconds, in one process, on the host that has most to say (a
-database host), with an inventory of that many hosts: once from the site plugin, once written by hand with groups and
-host variables.
+Each result is the median of 9 evaluations in one process, in milliseconds. The lookups run for a database host, which
+has the largest results. Each inventory size is measured twice: with the site plugin, and with a static inventory of
+groups and host variables.
 """
 
 from __future__ import annotations
@@ -38,7 +38,7 @@ LOOKUPS = (
 
 
 def by_hand(hosts: int) -> Iterator[str]:
-    """Yield an INI inventory of the same hosts as `site_file` has."""
+    """Yield the lines of an INI inventory with the same hosts as `site_file`."""
     for number in range(hosts):
         tier = "data" if number < 3 else "app"
         address = IPv4Address(f"10.{number % 3 + 1}.0.10") + number
@@ -48,7 +48,7 @@ def by_hand(hosts: int) -> Iterator[str]:
 
 
 def measured(source: Path) -> Iterator[float]:
-    """Yield the milliseconds of each lookup."""
+    """Yield the median duration of each lookup in milliseconds."""
     loader = DataLoader()
     inventory = InventoryManager(loader=loader, sources=[str(source)])
     manager = VariableManager(loader=loader, inventory=inventory)
@@ -61,9 +61,9 @@ def measured(source: Path) -> Iterator[float]:
         )
         times = []
         for _ in range(9):
-            began = time.perf_counter()
+            started = time.perf_counter()
             Templar(loader=loader, variables=variables).template(template)
-            times.append(1000 * (time.perf_counter() - began))
+            times.append(1000 * (time.perf_counter() - started))
         yield statistics.median(times)
 
 

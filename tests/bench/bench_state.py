@@ -1,11 +1,11 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What it costs to find that nothing has to change where much is declared: `python -m tests.bench.bench_state`.
+"""Benchmark reconciling a large declared state when nothing changes: `python -m tests.bench.bench_state`.
 
-On the lab that HOLDFAST_LAB names: 1,000 quorum queues, 200 users and 200 policies in RabbitMQ, 5,000 keys in Consul,
-beside what its site declares. They are made, compared three times, and removed again. Seconds are those of the one task
-that does it, with all that Ansible adds.
+Runs on the lab named by HOLDFAST_LAB. In addition to what the site declares, it creates 1,000 quorum queues, 200 users
+and 200 policies in RabbitMQ and 5,000 keys in Consul, compares them three times, and removes them. The seconds are
+those of the one reconciling task, including Ansible's overhead.
 """
 
 from __future__ import annotations
@@ -21,7 +21,7 @@ import yaml
 from tests.bench.run import figures
 from tests.lab.running import RunningLab, running
 
-#: The call of each role that compares, with what is declared besides.
+#: The reconciling task of each role, with the benchmark's objects added to the declared ones.
 TASKS: dict[str, dict[str, Any]] = {
     "rabbitmq": {
         "holdfast.platform.rabbitmq_state": {
@@ -56,7 +56,7 @@ MUCH: dict[str, Any] = {
 
 
 def play(service: str) -> list[dict[str, Any]]:
-    """The play with nothing but that call. Its variables are those of the role, which is imported for them alone."""
+    """Return a play with only the reconciling task. The role is imported only for its variables."""
     role = {"name": f"holdfast.platform.{service}", "tasks_from": "verify.yml"}
     return [
         {
@@ -73,28 +73,28 @@ def play(service: str) -> list[dict[str, Any]]:
 
 
 def measure(lab: RunningLab, service: str) -> bool:
-    """Print the seconds of each round. Returns whether nothing was changed in those that compare."""
-    still = True
+    """Print the seconds of each round. Return whether the comparison rounds changed nothing."""
+    unchanged = True
     with tempfile.TemporaryDirectory() as directory:
         playbook, variables = Path(directory, "play.yml"), Path(directory, "variables.json")
         playbook.write_text(yaml.safe_dump(play(service)), encoding="utf-8")
-        for what, more in (("made", MUCH), *[("compared", MUCH)] * 3, ("removed", NOTHING)):
-            variables.write_text(json.dumps(more), encoding="utf-8")
-            found = figures(lab.inventory, playbook, "--extra-vars", f"@{variables}")["services"][service]
-            trips = max(found["round_trips"].values())
-            print(f"{service:<10}{what:<10}{found['seconds']:>7.1f} s{trips:>4} round trips", flush=True)
-            still = still and (what != "compared" or not found["changed"])
-    return still
+        for phase, extra_vars in (("made", MUCH), *[("compared", MUCH)] * 3, ("removed", NOTHING)):
+            variables.write_text(json.dumps(extra_vars), encoding="utf-8")
+            stats = figures(lab.inventory, playbook, "--extra-vars", f"@{variables}")["services"][service]
+            trips = max(stats["round_trips"].values())
+            print(f"{service:<10}{phase:<10}{stats['seconds']:>7.1f} s{trips:>4} round trips", flush=True)
+            unchanged = unchanged and (phase != "compared" or not stats["changed"])
+    return unchanged
 
 
 def main() -> int:
     """Measure the services that the lab has."""
     lab = running()
-    there = [service for service in TASKS if lab.group(service)]
-    for service in sorted(TASKS.keys() - set(there)):
+    deployed = [service for service in TASKS if lab.group(service)]
+    for service in sorted(TASKS.keys() - set(deployed)):
         print(f"SKIPPED {service}: the site {lab.site} has none")
-    still = [measure(lab, service) for service in there]
-    return 0 if all(still) else 1
+    unchanged = [measure(lab, service) for service in deployed]
+    return 0 if all(unchanged) else 1
 
 
 if __name__ == "__main__":

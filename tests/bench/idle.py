@@ -15,7 +15,7 @@ from collections import Counter
 
 from tests.lab.running import RunningLab, running
 
-#: Prints the nanoseconds of CPU of a host, with cgroups of either version, and of the processes of each service.
+#: Prints the CPU time of a host (cgroup v1 or v2) and of each service's processes, in nanoseconds.
 READ = r"""
 import json, os, pathlib, re
 root = pathlib.Path("/sys/fs/cgroup")
@@ -36,11 +36,11 @@ print(json.dumps(used))
 
 
 def used(lab: RunningLab) -> Counter[str]:
-    """Nanoseconds of CPU so far, by unit and as `total`."""
-    found: Counter[str] = Counter()
+    """Return the CPU time used so far in nanoseconds, by unit and as `total`."""
+    usage: Counter[str] = Counter()
     for host in lab.containers:
-        found.update(json.loads(lab.run(host, "python3 -S -", READ)))
-    return found
+        usage.update(json.loads(lab.run(host, "python3 -S -", READ)))
+    return usage
 
 
 def main(seconds: float) -> None:

@@ -1,11 +1,11 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""All measurements of the house: ``make bench``, on a lab whose site stands.
+"""Run all benchmarks of the collection: ``make bench``, on a lab with a deployed site.
 
-First what the site costs when nothing changes, with the files of each service written by stock modules beside it, and
-what the controller does for more and more hosts; then every ``bench_*.py`` of this directory. Fails when a budget of
-docs/decisions/0002-run-settings.md is exceeded.
+First measures a deployment that changes nothing, compared with writing each service's files with stock modules. Then
+measures the controller's load for growing numbers of hosts, and runs every ``bench_*.py`` in this directory. Fails if a
+budget from docs/decisions/0002-run-settings.md is exceeded.
 """
 
 from __future__ import annotations
@@ -28,18 +28,18 @@ from tests.lab.running import running
 
 CHECKOUT = Path(__file__).resolve().parents[2]
 PROGRAMS = Path(sys.executable).parent
-SECONDS = 60.0  # a run of the default lab that changes nothing
-ROUND_TRIPS = 6  # of one service on one host, when nothing changes
+SECONDS = 60.0  # budget for a run of the default lab that changes nothing
+ROUND_TRIPS = 6  # budget per service and host when nothing changes
 
 
 def figures(inventory: Path, playbook: Path, *options: str, **environment: str) -> dict[str, Any]:
-    """Run a playbook and return the figures of the progress callback; its output only when it fails.
+    """Run a playbook and return the statistics of the progress callback. Its output is shown only if it fails.
 
-    Raises LabError when the lab is not up: its addresses may be somebody else's then.
+    Raises LabError if the lab is not up, because its addresses may then belong to other machines.
     """
     running()
     with tempfile.NamedTemporaryFile() as file:
-        done = subprocess.run(
+        result = subprocess.run(
             [PROGRAMS / "ansible-playbook", "-i", inventory, playbook, *options],
             cwd=CHECKOUT,
             env=os.environ
@@ -49,14 +49,14 @@ def figures(inventory: Path, playbook: Path, *options: str, **environment: str) 
             text=True,
             check=False,
         )
-        if done.returncode:
-            raise SystemExit(f"{done.stdout}{done.stderr}{playbook} failed with {done.returncode}")
-        found: dict[str, Any] = json.load(file)
-        return found
+        if result.returncode:
+            raise SystemExit(f"{result.stdout}{result.stderr}{playbook} failed with {result.returncode}")
+        stats: dict[str, Any] = json.load(file)
+        return stats
 
 
 def stock_play(service: str) -> dict[str, Any]:
-    """Write the play that has a service's packages and files in place with stock modules, one task for each file."""
+    """Return a play that installs a service's packages and files with stock modules, one task per file."""
     role = CHECKOUT / "roles" / service
     templates = sorted(path for path in (role / "templates").rglob("*.j2"))
     tasks: list[dict[str, Any]] = [
@@ -77,7 +77,7 @@ def stock_play(service: str) -> dict[str, Any]:
 
 
 def table(heading: Sequence[str], rows: Iterable[Sequence[object]]) -> None:
-    """Print rows below their heading, the first column to the left, numbers to the right."""
+    """Print rows below their heading, with the first column left-aligned and the numbers right-aligned."""
     lines = [[str(cell) for cell in row] for row in [heading, *rows]]
     widths = [max(len(line[column]) for line in lines) for column in range(len(heading))]
     for name, *cells in lines:
@@ -86,13 +86,13 @@ def table(heading: Sequence[str], rows: Iterable[Sequence[object]]) -> None:
 
 
 def measure_site(site: str) -> list[str]:
-    """Print what each service of the site costs, with stock modules beside it. Return what exceeds a budget."""
-    found = figures(CHECKOUT / "inventories" / site, CHECKOUT / "playbooks/site.yml")
-    services = {name: line for name, line in found["services"].items() if (CHECKOUT / "roles" / name).is_dir()}
+    """Print the cost of each service of the site, compared with stock modules. Return the budget violations."""
+    stats = figures(CHECKOUT / "inventories" / site, CHECKOUT / "playbooks/site.yml")
+    services = {name: line for name, line in stats["services"].items() if (CHECKOUT / "roles" / name).is_dir()}
     with tempfile.TemporaryDirectory() as directory:
         playbook = Path(directory) / "stock.yml"
         playbook.write_text(f"---\n{yaml.safe_dump([stock_play(name) for name in services], sort_keys=False)}")
-        # Check mode: the stock modules know nothing of owners and modes here, and must not put theirs in place.
+        # Use check mode: the stock tasks do not set owners and modes, and must not apply their defaults.
         stock = figures(CHECKOUT / "inventories" / site, playbook, "--check")["services"]
     print("\nThe site when nothing changes; packages and files alone with one stock task each beside it")
     heading = (
@@ -116,43 +116,45 @@ def measure_site(site: str) -> list[str]:
         )
     table(heading, rows)
     print(
-        f"whole run: {found['seconds']:.1f} s, of which the controller's processors worked {found['processor']:.1f} s"
+        f"whole run: {stats['seconds']:.1f} s, of which the controller's processors worked {stats['processor']:.1f} s"
     )
-    over = [
+    violations = [
         f"{name} costs {max(line['round_trips'].values())} round trips on a host; {ROUND_TRIPS} are its budget"
         for name, line in services.items()
         if max(line["round_trips"].values()) > ROUND_TRIPS
     ]
-    over += [f"{name} changed {line['changed']} results" for name, line in services.items() if line["changed"]]
-    over += [f"the whole run took {found['seconds']:.1f} s of {SECONDS:.0f}"] if found["seconds"] > SECONDS else []
-    return over
+    violations += [f"{name} changed {line['changed']} results" for name, line in services.items() if line["changed"]]
+    violations += (
+        [f"the whole run took {stats['seconds']:.1f} s of {SECONDS:.0f}"] if stats["seconds"] > SECONDS else []
+    )
+    return violations
 
 
 def measure_growth(site: str) -> None:
-    """Print what the controller does for more and more hosts, when nothing changes."""
+    """Print the controller's load for growing numbers of hosts when nothing changes."""
     print("\nThe controller's work for a site that grows; hosts answer from a recording")
     rows = []
-    for count, found in growth.measured(site, partial(figures, playbook=CHECKOUT / "playbooks/site.yml")):
-        trips = sum(sum(line["round_trips"].values()) for line in found["services"].values())
-        processor = found["processor"]
-        rows.append((count, f"{found['seconds']:.1f}", f"{processor:.1f}", f"{processor / count:.2f}", trips))
+    for count, stats in growth.measured(site, partial(figures, playbook=CHECKOUT / "playbooks/site.yml")):
+        trips = sum(sum(line["round_trips"].values()) for line in stats["services"].values())
+        processor = stats["processor"]
+        rows.append((count, f"{stats['seconds']:.1f}", f"{processor:.1f}", f"{processor / count:.2f}", trips))
     table(("hosts", "seconds", "processor s", "s per host", "round trips"), rows)
 
 
 def main() -> int:
-    """Run all measurements; return 1 when one of them exceeds its budget."""
+    """Run all benchmarks. Return 1 if any exceeds its budget."""
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("--site", default="lab", help="directory under inventories/")
     site = parser.parse_args().site
-    over = measure_site(site)
+    violations = measure_site(site)
     measure_growth(site)
     for path in sorted(Path(__file__).parent.glob("bench_*.py")):
         print(f"\n{path.stem.removeprefix('bench_')}", flush=True)
-        done = subprocess.run([sys.executable, "-m", f"tests.bench.{path.stem}"], cwd=CHECKOUT, check=False)
-        over += [f"{path.name} failed with {done.returncode}"] if done.returncode else []
-    for line in over:
+        result = subprocess.run([sys.executable, "-m", f"tests.bench.{path.stem}"], cwd=CHECKOUT, check=False)
+        violations += [f"{path.name} failed with {result.returncode}"] if result.returncode else []
+    for line in violations:
         print(f"OVER BUDGET: {line}")
-    return 1 if over else 0
+    return 1 if violations else 0
 
 
 if __name__ == "__main__":

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Servers that people had before become the site's, with all that was in them."""
+"""Adoption: existing servers become part of the site and keep all their data."""
 
 from __future__ import annotations
 
@@ -15,21 +15,21 @@ from tests.integration.conftest import ROOT, RunningLab, new_lab
 from tests.integration.newcomer import instructions
 from tests.runs import good, unchanged
 
-pytestmark = pytest.mark.full  # hosts that others lived on take minutes to make
+pytestmark = pytest.mark.full  # hosts with existing software take minutes to create
 
-SHOP = "cd / && runuser -u postgres -- psql -Atc 'SELECT count(*) FROM orders' shop"
-GERMAN = ("-e", "postgresql_packages=locales-all")
-KEYS = "/usr/local/lib/holdfast/redis/cli dbsize"
-COUNT = "etcdctl get --prefix shop/ --count-only --write-out fields | grep Count"
-ALL = '"Count" : 100\n'
-#: A server with keys, as the package sets it up; then what docs/operations/adopt.md says.
+COUNT_ORDERS = "cd / && runuser -u postgres -- psql -Atc 'SELECT count(*) FROM orders' shop"
+WITH_LOCALES = ("-e", "postgresql_packages=locales-all")
+COUNT_REDIS_KEYS = "/usr/local/lib/holdfast/redis/cli dbsize"
+COUNT_ETCD_KEYS = "etcdctl get --prefix shop/ --count-only --write-out fields | grep Count"
+ALL_ETCD_KEYS = '"Count" : 100\n'
+#: Sets up a stock etcd server with keys. The next script migrates them as docs/operations/adopt.md describes.
 OLD_ETCD = f"""
 apt-get install -qq -y etcd-server etcd-client >/dev/null 2>&1
 systemctl start etcd
 seq 100 | xargs -I@ etcdctl put shop/@ @ >/dev/null
-{COUNT}
+{COUNT_ETCD_KEYS}
 """
-BRING_KEYS = """
+MIGRATE_KEYS = """
 runuser -u etcd -- etcd --data-dir /var/lib/etcd/default --listen-peer-urls http://127.0.0.1:12380 \\
   --listen-client-urls http://127.0.0.1:12379 --advertise-client-urls http://127.0.0.1:12379 >/dev/null 2>&1 &
 old=$!
@@ -43,23 +43,23 @@ set -a
 . /etc/holdfast/etcd/etcdctl.env
 etcdctl get --prefix shop/ --count-only --write-out fields | grep Count
 """
-#: What the page tells people to type before `holdfast deploy`.
-READY = instructions((ROOT / "docs/operations/assess.md").read_text(encoding="utf-8").partition("clears the way")[2])[
-    :-1
-]
+#: The commands that docs/operations/assess.md tells users to run before `holdfast deploy`.
+PREPARATION = instructions(
+    (ROOT / "docs/operations/assess.md").read_text(encoding="utf-8").partition("clears the way")[2]
+)[:-1]
 
 
 @pytest.fixture(scope="module")
-def lived() -> Iterator[RunningLab]:
+def existing_lab() -> Iterator[RunningLab]:
     with new_lab("adopt", "LIVED=1") as lab:
-        for _, command in READY:
+        for _, command in PREPARATION:
             good(lab.command("sh", "-c", command.replace(".lab/holdfast", str(lab.lab.home)), LAB=lab.name))
-        assert lab.run("data-c1", OLD_ETCD) == ALL
+        assert lab.run("data-c1", OLD_ETCD) == ALL_ETCD_KEYS
         yield lab
 
 
-def site(lab: RunningLab, *arguments: str) -> subprocess.CompletedProcess[str]:
-    """The site as far as the two servers need it."""
+def deploy(lab: RunningLab, *arguments: str) -> subprocess.CompletedProcess[str]:
+    """Deploy only the services that the two adopted servers need."""
     wiki = {"port": 8080, "protocol": "tcp", "sources": [lab.address("app-c1")]}
     return lab.play(
         ROOT / "playbooks/site.yml", "--tags", "base,etcd,backup_store,postgresql,redis",
@@ -69,54 +69,58 @@ def site(lab: RunningLab, *arguments: str) -> subprocess.CompletedProcess[str]:
     )  # fmt: skip
 
 
-def test_an_etcd_is_replaced_only_when_somebody_names_it(lived: RunningLab) -> None:
-    refused = site(lived, "-e", "site_give_up=data-c1/firewall")
+def test_existing_etcd_is_not_replaced_without_data_loss_confirmation(existing_lab: RunningLab) -> None:
+    refused = deploy(existing_lab, "-e", "site_give_up=data-c1/firewall")
     assert refused.returncode != 0
-    said = " ".join(refused.stdout.split())
-    assert "Etcd has data here that are not ours: /var/lib/etcd/default, " in said
-    assert "run again with site_give_up=data-c1/etcd (holdfast: --confirm-data-loss data-c1/etcd)" in said
-    assert "--confirm-data-loss data-c1/firewall" not in said
-    assert lived.run("data-c1", COUNT) == ALL
+    output = " ".join(refused.stdout.split())
+    assert "Etcd has data here that are not ours: /var/lib/etcd/default, " in output
+    assert "run again with site_give_up=data-c1/etcd (holdfast: --confirm-data-loss data-c1/etcd)" in output
+    assert "--confirm-data-loss data-c1/firewall" not in output
+    assert existing_lab.run("data-c1", COUNT_ETCD_KEYS) == ALL_ETCD_KEYS
 
 
-def test_what_can_not_be_taken_along_is_told_and_the_server_goes_on(lived: RunningLab) -> None:
-    ask = "cd / && runuser -u postgres -- psql -qc "
-    lived.run("data-a1", f"install -d -o postgres /srv/fast && {ask} \"CREATE TABLESPACE fast LOCATION '/srv/fast'\"")
-    refused = site(lived)
+def test_refused_adoption_reports_reasons_and_leaves_servers_running(existing_lab: RunningLab) -> None:
+    command_line = "cd / && runuser -u postgres -- psql -qc "
+    existing_lab.run(
+        "data-a1", f"install -d -o postgres /srv/fast && {command_line} \"CREATE TABLESPACE fast LOCATION '/srv/fast'\""
+    )
+    refused = deploy(existing_lab)
     assert refused.returncode != 0
     assert "nothing was changed, because it has tablespaces, fast: " in refused.stdout
     assert "members lack what its databases need (data-b1: de_DE.utf8; data-c1: de_DE.utf8)" in refused.stdout
-    assert lived.run("data-a1", SHOP) == "1000\n"
-    assert lived.run("data-b1", "redis-cli dbsize") == "1000\n"
-    lived.run("data-a1", f"{ask} 'DROP TABLESPACE fast'")
+    assert existing_lab.run("data-a1", COUNT_ORDERS) == "1000\n"
+    assert existing_lab.run("data-b1", "redis-cli dbsize") == "1000\n"
+    existing_lab.run("data-a1", f"{command_line} 'DROP TABLESPACE fast'")
 
 
-def test_the_site_begins_with_their_data(lived: RunningLab) -> None:
-    lived.run("data-b1", "redis-cli set late yes")  # after its last snapshot
-    good(site(lived, *GERMAN))
+def test_adoption_copies_postgresql_and_redis_data_to_all_members(existing_lab: RunningLab) -> None:
+    existing_lab.run("data-b1", "redis-cli set late yes")  # after its last snapshot
+    good(deploy(existing_lab, *WITH_LOCALES))
     for host in ("data-a1", "data-b1", "data-c1"):
-        assert lived.run(host, SHOP) == "1000\n"
-        assert lived.run(host, KEYS) == "1001\n"
-    assert lived.run("data-a1", "cat /var/lib/postgresql/17/main/PG_VERSION") == "17\n"  # the way back
-    good(lived.play(ROOT / "playbooks/verify.yml", "--tags", "postgresql,redis"))
+        assert existing_lab.run(host, COUNT_ORDERS) == "1000\n"
+        assert existing_lab.run(host, COUNT_REDIS_KEYS) == "1001\n"
+    assert existing_lab.run("data-a1", "cat /var/lib/postgresql/17/main/PG_VERSION") == "17\n"  # kept for rollback
+    good(existing_lab.play(ROOT / "playbooks/verify.yml", "--tags", "postgresql,redis"))
 
 
-def test_a_container_of_docker_serves_those_whom_the_inventory_names(lived: RunningLab) -> None:
-    lived.run("backup-b1", "systemctl restart nftables")
-    url = f"http://{lived.address('backup-b1')}:8080"
-    ask = f"python3 -c \"import urllib.request as u; print(u.urlopen('{url}', timeout=5).read())\" 2>&1; true"
-    assert "our wiki" in lived.run("app-c1", ask)
-    assert "timed out" in lived.run("data-a1", ask)
+def test_docker_container_is_reachable_only_from_declared_sources(existing_lab: RunningLab) -> None:
+    existing_lab.run("backup-b1", "systemctl restart nftables")
+    url = f"http://{existing_lab.address('backup-b1')}:8080"
+    command_line = f"python3 -c \"import urllib.request as u; print(u.urlopen('{url}', timeout=5).read())\" 2>&1; true"
+    assert "our wiki" in existing_lab.run("app-c1", command_line)
+    assert "timed out" in existing_lab.run("data-a1", command_line)
 
 
-def test_a_provider_s_password_of_root_opens_nothing_any_more(lived: RunningLab) -> None:
-    assert {"permitrootlogin no", "passwordauthentication no"} <= {*lived.run("spare-b1", "sshd -T").splitlines()}
+def test_ssh_root_login_and_password_authentication_are_disabled(existing_lab: RunningLab) -> None:
+    assert {"permitrootlogin no", "passwordauthentication no"} <= {
+        *existing_lab.run("spare-b1", "sshd -T").splitlines()
+    }
 
 
-def test_keys_of_an_old_etcd_come_over_by_hand(lived: RunningLab) -> None:
-    assert lived.run("data-c1", BRING_KEYS).endswith(ALL)
+def test_keys_of_the_old_etcd_can_be_migrated_manually(existing_lab: RunningLab) -> None:
+    assert existing_lab.run("data-c1", MIGRATE_KEYS).endswith(ALL_ETCD_KEYS)
 
 
-def test_the_same_command_again_changes_nothing(lived: RunningLab) -> None:
-    unchanged(site(lived, *GERMAN))
-    unchanged(site(lived, *GERMAN, "--check"))
+def test_repeated_adoption_changes_nothing(existing_lab: RunningLab) -> None:
+    unchanged(deploy(existing_lab, *WITH_LOCALES))
+    unchanged(deploy(existing_lab, *WITH_LOCALES, "--check"))

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Evidence of real runs: one that succeeds, one that fails, one that is killed; and a file that somebody edited."""
+"""The audit log of real runs that succeed, fail or are killed, and the detection of tampering."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ import pytest
 
 from tests.integration.conftest import PROGRAMS, ROOT, RunningLab
 
-# The verb `verify` of etcd fails on a host that has none.
+# etcd's `verify` operation fails on a host without etcd.
 PLAY = """---
 - name: Record
   hosts: app-c1,backup-a1
@@ -58,7 +58,7 @@ PLAY = """---
 
 
 class Evidence:
-    """Runs against a file of their own."""
+    """Runs playbooks with a separate audit log file."""
 
     def __init__(self, lab: RunningLab, directory: Path) -> None:
         self.lab, self.file, self.playbook = lab, directory / "evidence.jsonl", directory / "play.yml"
@@ -76,14 +76,14 @@ class Evidence:
 
 @pytest.fixture(scope="module")
 def evidence(lab: RunningLab, tmp_path_factory: pytest.TempPathFactory) -> Evidence:
-    made = lab.play(ROOT / "playbooks/site.yml", "--tags", "never")  # nothing but the secrets
-    assert made.returncode == 0, made.stdout
+    setup = lab.play(ROOT / "playbooks/site.yml", "--tags", "never")  # only generates the secrets
+    assert setup.returncode == 0, setup.stdout
     return Evidence(lab, tmp_path_factory.mktemp("evidence"))
 
 
-def test_success_leaves_a_start_and_an_end_without_secrets(evidence: Evidence) -> None:
-    done = evidence.play("-e", "seconds=1")
-    assert done.returncode == 0, done.stdout
+def test_successful_run_records_start_and_end_with_secrets_masked(evidence: Evidence) -> None:
+    result = evidence.play("-e", "seconds=1")
+    assert result.returncode == 0, result.stdout
     first, last = evidence.records()
     assert (first["outcome"], last["outcome"]) == ("started", "succeeded")
     assert first["id"] == last["id"]
@@ -94,16 +94,16 @@ def test_success_leaves_a_start_and_an_end_without_secrets(evidence: Evidence) -
     assert evidence.show().returncode == 0
 
 
-def test_failure_has_its_reason(evidence: Evidence) -> None:
-    done = evidence.play("-e", "seconds=0", "-e", "verb=true")
-    assert done.returncode == 2, done.stdout
+def test_failed_run_records_the_reason_for_each_host(evidence: Evidence) -> None:
+    result = evidence.play("-e", "seconds=0", "-e", "verb=true")
+    assert result.returncode == 2, result.stdout
     last = evidence.records()[-1]
     assert (last["operation"], last["outcome"]) == ("verify", "failed")
-    assert re.search(r"(^|; )app-c1: Check the copies: .* is not there", last["reason"])  # one member asks for all
+    assert re.search(r"(^|; )app-c1: Check the copies: .* is not there", last["reason"])  # one member checks for all
     assert re.search(r"(^|; )backup-a1: Check the cluster: ", last["reason"])
 
 
-def test_a_killed_run_has_no_end(evidence: Evidence) -> None:
+def test_killed_run_is_shown_without_an_outcome(evidence: Evidence) -> None:
     before = len(evidence.records())
     run = subprocess.Popen(
         [
@@ -124,9 +124,9 @@ def test_a_killed_run_has_no_end(evidence: Evidence) -> None:
         stdout=subprocess.DEVNULL,
         start_new_session=True,
     )
-    end = time.monotonic() + 120
+    deadline = time.monotonic() + 120
     while len(evidence.records()) == before:
-        assert time.monotonic() < end
+        assert time.monotonic() < deadline
         time.sleep(0.2)
     os.killpg(run.pid, signal.SIGKILL)
     run.wait()
@@ -135,17 +135,17 @@ def test_a_killed_run_has_no_end(evidence: Evidence) -> None:
     assert "no outcome: killed or still running" in shown.stdout
 
 
-def test_what_was_edited_is_found(evidence: Evidence) -> None:
-    whole = evidence.file.read_text(encoding="utf-8")
-    lines = whole.splitlines(keepends=True)
-    for broken, named in [
+def test_edited_or_truncated_audit_log_is_detected(evidence: Evidence) -> None:
+    original = evidence.file.read_text(encoding="utf-8")
+    lines = original.splitlines(keepends=True)
+    for tampered, message in [
         ([lines[0].replace("backup-a1", "nobody"), *lines[1:]], "line 1: record 1"),
         ([lines[0], *lines[2:]], "line 2: record 3"),
         (lines[:2], "record 3 is missing; it was witnessed by app-c1, backup-a1"),
     ]:
-        evidence.file.write_text("".join(broken), encoding="utf-8")
+        evidence.file.write_text("".join(tampered), encoding="utf-8")
         shown = evidence.show()
         assert shown.returncode != 0
-        assert named in shown.stdout, shown.stdout
-    evidence.file.write_text(whole, encoding="utf-8")
+        assert message in shown.stdout, shown.stdout
+    evidence.file.write_text(original, encoding="utf-8")
     assert evidence.show().returncode == 0

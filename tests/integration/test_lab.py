@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The lab itself, for real: what `make` promises of hosts, zones and of what is left behind."""
+"""The lab's `make` targets against real containers: hosts, zone faults and cleanup."""
 
 from __future__ import annotations
 
@@ -47,7 +47,7 @@ while True: peer.send(b"."); time.sleep(0.05)
 
 
 def make(*arguments: str, lab: Lab = FIRST, fails: bool = False) -> str:
-    """Run make as a person would; returns all that it printed."""
+    """Run make as a user would and return its stdout and stderr."""
     environment = {
         key: value for key, value in os.environ.items() if key not in ("MAKEFLAGS", "MAKELEVEL", "HOLDFAST_LAB")
     }
@@ -62,37 +62,37 @@ def login(host: str, lab: Lab) -> list[str]:
     return lab.ssh_command(lab.containers(docker.from_env())[host].labels["holdfast.address"])
 
 
-def on(host: str, command: str, lab: Lab = FIRST) -> str:
+def run_on(host: str, command: str, lab: Lab = FIRST) -> str:
     """Output of a command on a host."""
     result = subprocess.run([*login(host, lab), command], text=True, capture_output=True, check=False)
     assert result.returncode == 0, result.stdout + result.stderr
     return result.stdout.strip()
 
 
-def background(host: str, program: str, lab: Lab = FIRST) -> subprocess.Popen[str]:
-    """A Python program that runs on a host."""
+def background(host: str, script: str, lab: Lab = FIRST) -> subprocess.Popen[str]:
+    """Start a Python script on a host in the background."""
     argv = [*login(host, lab), "python3", "-"]
     process = subprocess.Popen(argv, stdin=subprocess.PIPE, stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True)
     assert process.stdin is not None
-    process.stdin.write(program)
+    process.stdin.write(script)
     process.stdin.close()
     return process
 
 
-def passes(source: str, target: str) -> bool:
+def datagram_arrives(source: str, target: str) -> bool:
     """Whether a datagram gets from one host to another."""
     receiver = background(target, RECEIVE)
     assert receiver.stdout is not None
     assert receiver.stdout.readline() == "listens\n"
     background(source, SEND.format(to=target)).wait(20)
-    on(target, "echo -n nothing > /dev/udp/127.0.0.1/9999")
+    run_on(target, "echo -n nothing > /dev/udp/127.0.0.1/9999")
     return receiver.stdout.read().strip() == "hello"
 
 
-def talk(source: str, target: str) -> bool:
+def can_connect(source: str, target: str) -> bool:
     """Whether a host can open a connection to another."""
     probe = f"timeout 1 bash -c 'exec 3<> /dev/tcp/{target}/22' 2> /dev/null && echo open || echo closed"
-    return on(source, probe) == "open"
+    return run_on(source, probe) == "open"
 
 
 def network_of(lab: Lab) -> str:
@@ -111,44 +111,44 @@ def healed() -> Iterator[None]:
     make("zone-heal", "ZONE=b")
 
 
-def test_an_unprivileged_user_with_sudo_gets_in_and_hosts_know_each_other() -> None:
+def test_deploy_user_can_log_in_with_sudo_and_hosts_reach_each_other() -> None:
     for host in HOSTS:
-        answers = on(host, "hostname -f; id -un; sudo -n id -un; systemctl is-system-running --wait")
-        assert answers.split() == [f"{host}.lab.internal", "deploy", "root", "running"]
+        output = run_on(host, "hostname -f; id -un; sudo -n id -un; systemctl is-system-running --wait")
+        assert output.split() == [f"{host}.lab.internal", "deploy", "root", "running"]
     for other in HOSTS:
-        assert talk("data-a1", other)
-        assert talk("app-c1", f"{other}.lab.internal")
+        assert can_connect("data-a1", other)
+        assert can_connect("app-c1", f"{other}.lab.internal")
 
 
-def test_a_host_begins_with_no_rules_and_full_package_lists() -> None:
-    assert on("data-a1", "sudo nft list ruleset") == ""
-    assert "Candidate: 17" in on("data-a1", "apt-cache policy postgresql-17")
+def test_new_host_has_no_firewall_rules_and_has_package_lists() -> None:
+    assert run_on("data-a1", "sudo nft list ruleset") == ""
+    assert "Candidate: 17" in run_on("data-a1", "apt-cache policy postgresql-17")
 
 
-def test_a_host_can_do_what_the_house_asks_of_one() -> None:
+def test_host_supports_overlay_mounts_timers_and_hostname_changes() -> None:
     overlay = """
         mount -t tmpfs t /mnt && mkdir /mnt/u /mnt/w
         mount -t overlay o -o lowerdir=/etc,upperdir=/mnt/u,workdir=/mnt/w /etc && echo staged > /etc/hostname
         cat /etc/hostname"""
-    assert on("data-a1", f"sudo unshare -m sh -ec '{overlay}'; cat /etc/hostname").split() == ["staged", "data-a1"]
-    on("data-a1", "sudo systemd-run --on-active=1 --timer-property=AccuracySec=100ms touch /tmp/fired")
-    eventually(lambda: "fired" in on("data-a1", "ls /tmp"), 30, "the timer has fired")
-    assert on("data-a1", "sudo hostnamectl set-hostname other && cat /etc/hostname") == "other"
-    on("data-a1", "sudo hostnamectl set-hostname data-a1 2> /dev/null")
+    assert run_on("data-a1", f"sudo unshare -m sh -ec '{overlay}'; cat /etc/hostname").split() == ["staged", "data-a1"]
+    run_on("data-a1", "sudo systemd-run --on-active=1 --timer-property=AccuracySec=100ms touch /tmp/fired")
+    eventually(lambda: "fired" in run_on("data-a1", "ls /tmp"), 30, "the timer has fired")
+    assert run_on("data-a1", "sudo hostnamectl set-hostname other && cat /etc/hostname") == "other"
+    run_on("data-a1", "sudo hostnamectl set-hostname data-a1 2> /dev/null")
 
 
-def test_a_command_arrives_as_it_was_typed() -> None:
+def test_make_ssh_passes_the_command_verbatim() -> None:
     typed = """echo "$HOME" 'a  b'; echo it\\'s $((6 * 7))"""
     assert make("ssh", "HOST=data-a1", f"CMD={typed}").split("\n")[:2] == ["/home/deploy a  b", "it's 42"]
 
 
-def test_up_again_changes_nothing() -> None:
+def test_repeated_make_lab_keeps_the_same_containers() -> None:
     before = {name: container.id for name, container in FIRST.containers(docker.from_env()).items()}
     make("lab")
     assert {name: container.id for name, container in FIRST.containers(docker.from_env()).items()} == before
 
 
-def test_two_at_once_do_not_disturb_each_other() -> None:
+def test_concurrent_lab_up_commands_both_succeed() -> None:
     environment = {**os.environ, "HOLDFAST_LAB": FIRST.name}
     argv = [str(CHECKOUT / ".venv/bin/python"), "-m", "tests.lab", "up"]
     runs = [subprocess.Popen(argv, cwd=CHECKOUT, env=environment, stderr=subprocess.PIPE) for _ in range(2)]
@@ -156,100 +156,105 @@ def test_two_at_once_do_not_disturb_each_other() -> None:
 
 
 @pytest.mark.full
-def test_one_of_two_checkouts_gets_a_name(tmp_path: Path) -> None:
+def test_only_one_of_two_checkouts_can_claim_a_lab_name(tmp_path: Path) -> None:
     environments = [{**os.environ, "HOLDFAST_LAB": "lab-test-3", "HOLDFAST_LAB_HOME": str(tmp_path / x)} for x in "ab"]
     argv = [str(CHECKOUT / ".venv/bin/python"), "-m", "tests.lab"]
     try:
         runs = [subprocess.Popen([*argv, "up"], cwd=CHECKOUT, env=e, stderr=subprocess.PIPE) for e in environments]
-        said = {run.communicate(timeout=300)[1].decode(): run.returncode for run in runs}
-        assert sorted(said.values()) == [0, 1], said
-        assert "a lab 'lab-test-3' is up already, that of" in next(text for text, code in said.items() if code)
+        exit_codes = {run.communicate(timeout=300)[1].decode(): run.returncode for run in runs}
+        assert sorted(exit_codes.values()) == [0, 1], exit_codes
+        assert "a lab 'lab-test-3' is up already, that of" in next(text for text, code in exit_codes.items() if code)
     finally:
         for environment in environments:
             subprocess.run([*argv, "down"], cwd=CHECKOUT, env=environment, check=True, capture_output=True)
 
 
-def test_labs_are_apart() -> None:
+def test_labs_have_isolated_networks() -> None:
     assert network_of(FIRST) != network_of(SECOND)
     other = SECOND.containers(docker.from_env())["data-b1"].labels["holdfast.address"]
-    assert not talk("data-a1", other)
+    assert not can_connect("data-a1", other)
 
 
-def test_a_host_that_is_gone_is_made_again_and_trusted() -> None:
+def test_removed_host_is_recreated_and_trusted_by_ssh() -> None:
     docker.from_env().containers.get(f"{SECOND.name}-data-c1").remove(force=True)
     assert "creating data-c1" in make("lab", lab=SECOND)
-    assert on("data-c1", "hostname", lab=SECOND) == "data-c1"
+    assert run_on("data-c1", "hostname", lab=SECOND) == "data-c1"
 
 
 @pytest.mark.usefixtures("healed")
-def test_a_cut_ends_what_was_connected_and_healing_resumes_it() -> None:
-    on("data-b1", "rm -f /tmp/stream")
+def test_partition_stalls_open_connections_and_healing_resumes_them() -> None:
+    run_on("data-b1", "rm -f /tmp/stream")
     server = background("data-b1", STREAM_IN)
-    eventually(lambda: ":9998" in on("data-b1", "ss -Hltn"), 30, "the server listens")
+    eventually(lambda: ":9998" in run_on("data-b1", "ss -Hltn"), 30, "the server listens")
     client = background("data-a1", STREAM_OUT)
-    eventually(lambda: on("data-b1", "cat /tmp/stream"), 30, "the stream arrives")
+    eventually(lambda: run_on("data-b1", "cat /tmp/stream"), 30, "the stream arrives")
     make("zone-cut", "ZONE=b")
     sizes = []
     for _ in range(2):
-        sizes.append(int(on("data-b1", "stat -c %s /tmp/stream")))
+        sizes.append(int(run_on("data-b1", "stat -c %s /tmp/stream")))
         time.sleep(1)
     assert sizes[0] == sizes[1] > 0
-    assert not talk("data-a1", "data-b1")
-    assert not talk("data-b1", "data-c1")
-    assert talk("data-a1", "data-c1")
+    assert not can_connect("data-a1", "data-b1")
+    assert not can_connect("data-b1", "data-c1")
+    assert can_connect("data-a1", "data-c1")
     assert "zone cut off (both)" in make("lab-status")
     make("zone-heal", "ZONE=b")
-    assert talk("data-a1", "data-b1")
-    eventually(lambda: int(on("data-b1", "stat -c %s /tmp/stream")) > sizes[0], 30, "the stream resumes")
+    assert can_connect("data-a1", "data-b1")
+    eventually(lambda: int(run_on("data-b1", "stat -c %s /tmp/stream")) > sizes[0], 30, "the stream resumes")
     for process in (client, server):
         process.kill()
 
 
 @pytest.mark.usefixtures("healed")
 @pytest.mark.parametrize(
-    ("way", "enters", "leaves"), [("in", False, True), ("out", True, False), ("both", False, False)]
+    ("direction", "inbound", "outbound"), [("in", False, True), ("out", True, False), ("both", False, False)]
 )
-def test_a_zone_is_cut_one_way_or_both(way: str, enters: bool, leaves: bool) -> None:
-    make("zone-cut", "ZONE=b", f"WAY={way}")
-    assert passes("data-a1", "data-b1") is enters
-    assert passes("data-b1", "data-a1") is leaves
-    assert passes("data-a1", "data-c1")
+def test_zone_partition_blocks_inbound_outbound_or_both_directions(
+    direction: str, inbound: bool, outbound: bool
+) -> None:
+    make("zone-cut", "ZONE=b", f"WAY={direction}")
+    assert datagram_arrives("data-a1", "data-b1") is inbound
+    assert datagram_arrives("data-b1", "data-a1") is outbound
+    assert datagram_arrives("data-a1", "data-c1")
 
 
 @pytest.mark.usefixtures("healed")
 def test_a_killed_zone_stays_down_until_it_is_healed() -> None:
-    on("data-b1", "sudo touch /var/kept /etc/kept /run/lost")
+    run_on("data-b1", "sudo touch /var/kept /etc/kept /run/lost")
     make("zone-kill", "ZONE=b")
     time.sleep(2)
     assert re.search(r"data-b1 .*exited", make("lab-status"))
-    assert not talk("data-a1", "data-b1")
+    assert not can_connect("data-a1", "data-b1")
     make("zone-heal", "ZONE=b")
-    assert talk("data-a1", "data-b1")
-    assert on("data-b1", "ls /var/kept /etc/kept /run/lost 2> /dev/null || true").split() == ["/etc/kept", "/var/kept"]
+    assert can_connect("data-a1", "data-b1")
+    assert run_on("data-b1", "ls /var/kept /etc/kept /run/lost 2> /dev/null || true").split() == [
+        "/etc/kept",
+        "/var/kept",
+    ]
 
 
-def test_a_reboot_looks_like_one_to_ansible() -> None:
-    before = on("data-c1", "cat /proc/sys/kernel/random/boot_id")
-    on("data-c1", "echo 192.0.2.9 elsewhere | sudo tee -a /etc/hosts")
+def test_ansible_reboot_changes_the_boot_id_and_keeps_etc_hosts() -> None:
+    before = run_on("data-c1", "cat /proc/sys/kernel/random/boot_id")
+    run_on("data-c1", "echo 192.0.2.9 elsewhere | sudo tee -a /etc/hosts")
     argv = [".venv/bin/ansible", "-i", "inventories/lab", "data-c1", "-b", "-m", "ansible.builtin.reboot"]
     environment = {**os.environ, "HOLDFAST_LAB": FIRST.name, "ANSIBLE_CONFIG": str(CHECKOUT / "ansible.cfg")}
     subprocess.run(argv, cwd=CHECKOUT, env=environment, check=True, timeout=120, capture_output=True)
-    assert on("data-c1", "cat /proc/sys/kernel/random/boot_id") != before
-    assert "elsewhere" in on("data-c1", "cat /etc/hosts")
-    assert talk("data-c1", "data-a1")
+    assert run_on("data-c1", "cat /proc/sys/kernel/random/boot_id") != before
+    assert "elsewhere" in run_on("data-c1", "cat /etc/hosts")
+    assert can_connect("data-c1", "data-a1")
 
 
-def test_packages_come_through_the_cache_and_without_it() -> None:
-    ask = "/usr/lib/holdfast-lab/apt-proxy"
+def test_apt_uses_the_package_cache_and_falls_back_to_direct_access() -> None:
+    proxy_command = "/usr/lib/holdfast-lab/apt-proxy"
     log = Path("/var/cache/holdfast/packages/log/apt-cacher.log")
-    assert on("app-c1", ask).startswith("http://")
-    on("app-c1", "sudo apt-get update && sudo apt-get install -y tree")
+    assert run_on("app-c1", proxy_command).startswith("http://")
+    run_on("app-c1", "sudo apt-get update && sudo apt-get install -y tree")
     address = FIRST.containers(docker.from_env())["app-c1"].labels["holdfast.address"]
     fetched = rf"\|{re.escape(address)}\|.*/tree_"
     eventually(lambda: re.search(fetched, log.read_text()), 20, "the cache has seen the host")
-    on("app-c1", "echo '172.17.0.1 9' | sudo tee /usr/lib/holdfast-lab/packages-cache")
-    assert on("app-c1", ask) == "DIRECT"
-    on("app-c1", "sudo apt-get update && sudo apt-get install -y jq")
+    run_on("app-c1", "echo '172.17.0.1 9' | sudo tee /usr/lib/holdfast-lab/packages-cache")
+    assert run_on("app-c1", proxy_command) == "DIRECT"
+    run_on("app-c1", "sudo apt-get update && sudo apt-get install -y jq")
 
 
 @pytest.mark.parametrize(
@@ -262,13 +267,13 @@ def test_packages_come_through_the_cache_and_without_it() -> None:
         (["ssh", "HOST=nobody"], f"HOST=nobody is not in lab 'lab-test'; known: {', '.join(HOSTS)}"),
     ],
 )
-def test_what_is_unknown_is_refused_with_what_is_known(arguments: list[str], message: str) -> None:
+def test_invalid_make_argument_is_rejected_with_the_valid_values(arguments: list[str], message: str) -> None:
     assert re.search(message, make(*arguments, fails=True))
 
 
-def test_down_leaves_nothing_behind() -> None:
+def test_lab_down_leaves_nothing_behind() -> None:
     network = network_of(SECOND)
-    on("data-a1", "true", lab=SECOND)
+    run_on("data-a1", "true", lab=SECOND)
     make("lab-down", lab=SECOND)
     client = docker.from_env()
     label = f"holdfast.lab={SECOND.name}"

@@ -1,9 +1,9 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A site's play as a job of ansible-runner: no terminal, own artifacts, an event stream, and true exit codes.
+"""The site playbook as an ansible-runner job: no terminal, separate artifacts, an event stream and correct exit codes.
 
-The job is the script of docs/operations/ci.md, word for word, for the site that docs/first-site-playbooks.md leads to.
+The job is the unmodified script from docs/operations/ci.md, run against the site from docs/first-site-playbooks.md.
 """
 
 from __future__ import annotations
@@ -23,7 +23,7 @@ NAMES = {"db1", "db2", "db3", "store1", "store2"}
 
 @dataclass(frozen=True)
 class Job:
-    """What is left of a job: exit code, statistics, log and events."""
+    """The result of a job: exit code, statistics, log and events."""
 
     rc: int
     stats: dict[str, Any]
@@ -37,7 +37,7 @@ class Job:
 
 @pytest.fixture(scope="module")
 def run(newcomer: Newcomer) -> Callable[..., Job]:
-    """Run the documented script with options, each time into a directory of its own."""
+    """Run the documented script with the given options. Each run gets its own output directory."""
     page = (ROOT / "docs/operations/ci.md").read_text(encoding="utf-8")
     script = page.partition("```python\n")[2].partition("```")[0]
     (newcomer.directory / "job.py").write_text(script, encoding="utf-8")
@@ -46,12 +46,12 @@ def run(newcomer: Newcomer) -> Callable[..., Job]:
 
     def run(*options: str) -> Job:
         number = len(list(out.glob("*")))
-        status, said = newcomer.terminal.type(
+        status, output = newcomer.terminal.type(
             "setsid --wait python job.py holdfast.platform.site inventories/north/site.yml "  # no terminal
             f"out/{number} {' '.join(options)} < /dev/null"
         )
         artifacts = out / str(number) / "artifacts" / "job"
-        assert artifacts.is_dir(), said
+        assert artifacts.is_dir(), output
         events = [json.loads(path.read_text(encoding="utf-8")) for path in (artifacts / "job_events").glob("*.json")]
         return Job(
             status,
@@ -65,13 +65,13 @@ def run(newcomer: Newcomer) -> Callable[..., Job]:
 
 @pytest.fixture
 def stopped(newcomer: Newcomer) -> Iterator[str]:
-    """A host without power."""
+    """A powered-off host."""
     newcomer.lab.stop("backup-b1")
     yield "store2"
     newcomer.lab.start("backup-b1")
 
 
-def test_success(run: Callable[..., Job]) -> None:
+def test_successful_job_exits_0_with_statistics_and_events(run: Callable[..., Job]) -> None:
     job = run("--tags", "base")
     assert (job.rc, job.stats["status"], job.stats["rc"]) == (0, "successful", 0), job.log
     assert set(job.stats["ok"]) == NAMES
@@ -82,15 +82,15 @@ def test_success(run: Callable[..., Job]) -> None:
     assert "\033[" not in job.log.replace("\033[0m", "")
 
 
-def test_a_failing_host(run: Callable[..., Job], newcomer: Newcomer) -> None:
-    wrong = newcomer.directory / "inventories/north/host_vars/db2.yml"
-    wrong.parent.mkdir()
-    # A template: what is plainly wrong ends the run before it reaches a host.
-    wrong.write_text("redis_down_after: \"{{ 'often' }}\"\n", encoding="utf-8")
+def test_job_with_a_failed_host_exits_2_and_reports_the_host(run: Callable[..., Job], newcomer: Newcomer) -> None:
+    invalid_vars = newcomer.directory / "inventories/north/host_vars/db2.yml"
+    invalid_vars.parent.mkdir()
+    # Use a template, because an invalid literal would abort the run before it reaches a host.
+    invalid_vars.write_text("redis_down_after: \"{{ 'often' }}\"\n", encoding="utf-8")
     try:
         job = run("--tags", "redis")
     finally:
-        wrong.unlink()
+        invalid_vars.unlink()
     assert (job.rc, job.stats["status"]) == (2, "failed"), job.log
     assert set(job.stats["failures"]) == {"db2"}
     assert not job.stats["dark"]
@@ -100,7 +100,7 @@ def test_a_failing_host(run: Callable[..., Job], newcomer: Newcomer) -> None:
     assert "FAILED db2" in job.log
 
 
-def test_an_unreachable_host(run: Callable[..., Job], stopped: str) -> None:
+def test_job_with_an_unreachable_host_exits_4_and_reports_the_host(run: Callable[..., Job], stopped: str) -> None:
     job = run("--tags", "base")
     assert (job.rc, job.stats["status"]) == (4, "failed"), job.log
     assert set(job.stats["dark"]) == {stopped}

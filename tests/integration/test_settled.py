@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What is settled on a real host is not asked for again; what somebody changes there is found by the very next run."""
+"""On a real host, tasks cached as unchanged need no round trip, and the very next run detects manual changes."""
 
 from __future__ import annotations
 
@@ -29,34 +29,34 @@ Run = Callable[..., tuple[int, int]]
 
 @pytest.fixture
 def run(lab: RunningLab, tmp_path: Path) -> Iterator[Run]:
-    """Does all tasks; how much was changed, and the round trips."""
-    playbook, figures = tmp_path / "play.yml", tmp_path / "figures.json"
+    """Runs all tasks and returns the number of changes and of round trips."""
+    playbook, statistics_file = tmp_path / "play.yml", tmp_path / "figures.json"
     play = {"name": "settled", "hosts": HOST, "gather_facts": False, "become": True, "tasks": TASKS}
     playbook.write_text(f"---\n{yaml.safe_dump([play])}", encoding="utf-8")
 
-    def once(*options: str) -> tuple[int, int]:
+    def run_playbook(*options: str) -> tuple[int, int]:
         argv = ["ansible-playbook", "-i", str(lab.inventory), str(playbook), *options]
-        environment = lab.environment(HOLDFAST_FIGURES=str(figures))
-        done = subprocess.run(argv, env=environment, capture_output=True, text=True, check=False, timeout=300)
-        assert done.returncode == 0, done.stdout + done.stderr
-        found = json.loads(figures.read_text(encoding="utf-8"))["services"]["settled"]
-        return found["changed"], found["round_trips"][HOST]
+        environment = lab.environment(HOLDFAST_FIGURES=str(statistics_file))
+        result = subprocess.run(argv, env=environment, capture_output=True, text=True, check=False, timeout=300)
+        assert result.returncode == 0, result.stdout + result.stderr
+        statistics = json.loads(statistics_file.read_text(encoding="utf-8"))["services"]["settled"]
+        return statistics["changed"], statistics["round_trips"][HOST]
 
-    yield once
+    yield run_playbook
     lab.ssh(HOST, f"sudo apt-get -qy purge {PACKAGE}; sudo rm -rf /etc/settled /var/lib/holdfast/*/settled*")
 
 
-def test_a_host_is_asked_once_and_what_is_changed_by_hand_is_put_back_at_once(lab: RunningLab, run: Run) -> None:
-    def settle() -> None:
-        """A file that has just changed could change again within the same tick, so it may take a run more."""
+def test_unchanged_host_takes_one_round_trip_and_drift_is_corrected(lab: RunningLab, run: Run) -> None:
+    def run_until_cached() -> None:
+        """Allow extra runs: a file that just changed could change again within the same clock tick."""
         assert (0, 1) in (run() for _ in range(4))
 
     run()
-    settle()
+    run_until_cached()
     assert run("--check", "--diff") == (0, 1)
     lab.ssh(HOST, f"sudo rm {FILE}")
     assert run("--check")[0] == run()[0] == 1
-    settle()
+    run_until_cached()
     for change in (
         f"echo two | sudo tee {FILE}",
         f"sudo touch -r {FILE} /tmp/old; echo two | sudo tee {FILE}; sudo touch -r /tmp/old {FILE}",
@@ -68,4 +68,4 @@ def test_a_host_is_asked_once_and_what_is_changed_by_hand_is_put_back_at_once(la
         assert run()[0] == 1, change
         assert lab.ssh(HOST, f"sudo stat -c '%a %U' {FILE}; sudo cat {FILE}").stdout == "640 root\none\n", change
         lab.ssh(HOST, f"test -x /usr/bin/{PACKAGE}")
-        settle()
+        run_until_cached()

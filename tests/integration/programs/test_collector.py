@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The collector of logs: its own tests, which are in Go beside what they test."""
+"""Runs the log collector's Go tests, which are next to its source files."""
 
 from __future__ import annotations
 
@@ -13,14 +13,14 @@ import pytest
 
 from ansible_collections.holdfast.platform.plugins.plugin_utils._artifacts import go, lock
 
-pytestmark = pytest.mark.skipif(shutil.which("go") is None, reason="this machine has no Go, which builds the collector")
+pytestmark = pytest.mark.skipif(shutil.which("go") is None, reason="Go is required to build the collector")
 
 
 @pytest.mark.parametrize("command", ["test", "vet"])
-def test_the_collector_is_in_order(command: str) -> None:
-    # As it is built, so that what one of them has compiled is there for the others.
+def test_collector_passes_go_test_and_go_vet(command: str) -> None:
+    # Use the same settings as the build, so that the build, `go test` and `go vet` share the build cache.
     environment = os.environ | go.environment(lock.load().go, "", os.environ)
-    done = subprocess.run(
+    result = subprocess.run(
         ["nice", "go", command, "-trimpath", "./..."],
         cwd=lock.COLLECTION / "programs/collector",
         env=environment,
@@ -28,9 +28,9 @@ def test_the_collector_is_in_order(command: str) -> None:
         text=True,
         check=False,
     )
-    assert done.returncode == 0, done.stdout + done.stderr
+    assert result.returncode == 0, result.stdout + result.stderr
 
 
-def test_its_sources_have_gos_own_style() -> None:
-    done = subprocess.run(["gofmt", "-l", lock.COLLECTION / "programs"], capture_output=True, text=True, check=True)
-    assert done.stdout == ""
+def test_go_sources_are_formatted_with_gofmt() -> None:
+    result = subprocess.run(["gofmt", "-l", lock.COLLECTION / "programs"], capture_output=True, text=True, check=True)
+    assert result.stdout == ""

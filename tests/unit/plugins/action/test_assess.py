@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""An assessment of this machine, as Ansible runs it, for a service that is nobody's but the site's."""
+"""The assess action, run by Ansible against this machine, for a custom service of the site."""
 
 from __future__ import annotations
 
@@ -45,7 +45,7 @@ Run = Callable[..., subprocess.CompletedProcess[str]]
 
 @pytest.fixture
 def run(tmp_path: Path) -> Run:
-    """Assess this machine, with the role `shop` of a directory of roles: a playbook, the port, options."""
+    """Run a playbook on this machine with the custom role `shop`. Takes the playbook, the role's port and options."""
     (tmp_path / "hosts.json").write_text(json.dumps(INVENTORY), encoding="utf-8")
     (tmp_path / "orders.db").write_text("x" * 2000, encoding="utf-8")
 
@@ -59,8 +59,8 @@ def run(tmp_path: Path) -> Run:
             "ANSIBLE_COLLECTIONS_PATH": str(ROOT / "collections"),
             "ANSIBLE_ROLES_PATH": str(tmp_path / "roles"),
         }
-        program = Path(sys.executable).parent / "ansible-playbook"
-        argv = [program, "-i", "hosts.json", playbook, "--tags", "shop", *options]
+        executable = Path(sys.executable).parent / "ansible-playbook"
+        argv = [executable, "-i", "hosts.json", playbook, "--tags", "shop", *options]
         return subprocess.run(
             argv, cwd=tmp_path, env=os.environ | environment, capture_output=True, text=True, check=False
         )
@@ -68,37 +68,37 @@ def run(tmp_path: Path) -> Run:
     return run
 
 
-def test_a_new_service_is_covered_without_an_edit(run: Run, tmp_path: Path) -> None:
+def test_custom_service_is_assessed_without_changes_to_the_collection(run: Run, tmp_path: Path) -> None:
     with socket.create_server(("127.0.0.1", 0)) as server:
         port = server.getsockname()[1]
-        done = run(ROOT / "playbooks/assess.yml", port)
-    assert done.returncode == 0, done.stdout + done.stderr
-    assert re.search(rf"^lost +here +python\S* listens on {port}, where Shop has to$", done.stdout, re.MULTILINE)
-    assert f"Shop has data here that are not ours: {tmp_path}, " in done.stdout
-    assert "Shop: the host has " in done.stdout
-    assert "MiB of memory; 65536 are needed" in done.stdout
-    assert re.search("^new +here +Shop$", done.stdout, re.MULTILINE)
+        result = run(ROOT / "playbooks/assess.yml", port)
+    assert result.returncode == 0, result.stdout + result.stderr
+    assert re.search(rf"^lost +here +python\S* listens on {port}, where Shop has to$", result.stdout, re.MULTILINE)
+    assert f"Shop has data here that are not ours: {tmp_path}, " in result.stdout
+    assert "Shop: the host has " in result.stdout
+    assert "MiB of memory; 65536 are needed" in result.stdout
+    assert re.search("^new +here +Shop$", result.stdout, re.MULTILINE)
 
 
-def test_a_port_that_the_site_does_not_use_is_anybodys(run: Run, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_listener_on_a_port_the_site_does_not_use_is_no_conflict(run: Run, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setitem(ROLE, "meta/service.yml", ROLE["meta/service.yml"].replace("{port}", "{port}, beside: [redis]"))
     with socket.create_server(("127.0.0.1", 0)) as server:
-        told = run(ROOT / "playbooks/assess.yml", server.getsockname()[1]).stdout
-    assert "where Shop has to" not in told
-    assert "Shop has data here" in told
+        outcome = run(ROOT / "playbooks/assess.yml", server.getsockname()[1]).stdout
+    assert "where Shop has to" not in outcome
+    assert "Shop has data here" in outcome
 
 
-def test_a_service_that_no_host_could_know_is_left_alone(run: Run, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_service_without_a_bundle_is_not_assessed(run: Run, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setitem(ROLE, "tasks/main.yml", "[]")
     assert "Shop" not in run(ROOT / "playbooks/assess.yml", 1).stdout
 
 
-def test_figures_without_a_reader_are_not_set_up(run: Run) -> None:
-    told = run(ROOT / "playbooks/assess.yml", 1, "--tags", "base,node_exporter,shop").stdout
-    assert re.search("^new +here +Base, Shop$", told, re.MULTILINE), told
+def test_node_exporter_is_not_listed_as_new_without_prometheus(run: Run) -> None:
+    outcome = run(ROOT / "playbooks/assess.yml", 1, "--tags", "base,node_exporter,shop").stdout
+    assert re.search("^new +here +Base, Shop$", outcome, re.MULTILINE), outcome
 
 
-def test_a_run_goes_on_only_when_told_what_may_be_lost(run: Run, tmp_path: Path) -> None:
+def test_deployment_over_existing_data_needs_data_loss_confirmation(run: Run, tmp_path: Path) -> None:
     plays = json.loads(json.dumps([{"import_playbook": str(ROOT / "playbooks/site.yml")}]))
     (tmp_path / "site.json").write_text(json.dumps(plays), encoding="utf-8")
     refused = run(tmp_path / "site.json", 1)
@@ -106,41 +106,43 @@ def test_a_run_goes_on_only_when_told_what_may_be_lost(run: Run, tmp_path: Path)
     assert "nothing was changed: here/shop: Shop has data here that are not ours" in refused.stdout
     assert "run again with site_give_up=here/shop (holdfast: --confirm-data-loss here/shop)" in refused.stdout
     assert "Create the secrets that are missing" not in refused.stdout
-    told = run(tmp_path / "site.json", 1, "--extra-vars", "site_give_up=here/shop", "--check")
-    assert "Create the secrets that are missing" in told.stdout
-    assert re.search("^in the way +here +Shop: the host has ", told.stdout, re.MULTILINE)
-    assert "has data here" not in told.stdout
+    outcome = run(tmp_path / "site.json", 1, "--extra-vars", "site_give_up=here/shop", "--check")
+    assert "Create the secrets that are missing" in outcome.stdout
+    assert re.search("^in the way +here +Shop: the host has ", outcome.stdout, re.MULTILINE)
+    assert "has data here" not in outcome.stdout
 
 
-def test_a_run_goes_on_with_the_data_that_it_takes_over(
+def test_deployment_continues_when_existing_data_is_adopted(
     run: Run, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setitem(ROLE, "tasks/main.yml", ROLE["tasks/main.yml"] + " # {{{{ site_adopt }}}}")
     refused = run(ROOT / "playbooks/site.yml", 1)
     assert "with site_adopt=here/shop (holdfast: --adopt here/shop) the site has its data; only when " in refused.stdout
-    told = run(ROOT / "playbooks/site.yml", 1, "--extra-vars", "site_adopt=here/shop", "--check")
-    assert "Create the secrets that are missing" in told.stdout
-    assert "has data here" not in told.stdout
+    outcome = run(ROOT / "playbooks/site.yml", 1, "--extra-vars", "site_adopt=here/shop", "--check")
+    assert "Create the secrets that are missing" in outcome.stdout
+    assert "has data here" not in outcome.stdout
 
 
-def test_a_run_that_would_not_find_a_program_does_not_begin(run: Run, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_deployment_is_refused_when_the_mirror_lacks_a_binary(run: Run, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setitem(ROLE, "meta/service.yml", ROLE["meta/service.yml"] + "programs: [jaeger]\n")
     options = ("--extra-vars", "mirror_directory=/nonexistent site_give_up=here/shop")
     refused = run(ROOT / "playbooks/site.yml", 1, *options)
     assert "nothing was changed: the mirror has no jaeger for Shop; fill it: `holdfast mirror jaeger`" in refused.stdout
     assert "Create the secrets that are missing" not in refused.stdout
-    told = run(ROOT / "playbooks/assess.yml", 1, *options).stdout
-    assert re.search("^in the way +here +the mirror has no jaeger for Shop$", told, re.MULTILINE), told
-    left = run(ROOT / "playbooks/assess.yml", 1, "--tags", "base", "--skip-tags", "shop").stdout
-    assert "Shop" not in left
+    outcome = run(ROOT / "playbooks/assess.yml", 1, *options).stdout
+    assert re.search("^in the way +here +the mirror has no jaeger for Shop$", outcome, re.MULTILINE), outcome
+    skipped_output = run(ROOT / "playbooks/assess.yml", 1, "--tags", "base", "--skip-tags", "shop").stdout
+    assert "Shop" not in skipped_output
 
 
 @pytest.mark.parametrize(
     ("variables", "data", "expected"),
     [
-        pytest.param("", "*.none", {"names": ["shop-64"], "before": {"/etc/shop": "x"}}, id="a new service"),
-        pytest.param("", "*.db", {"names": [], "before": {}}, id="the host has data of such a server"),
-        pytest.param("__shop_requires: {{memory: 1}}", "*.none", {"names": [], "before": {}}, id="it has requirements"),
+        pytest.param("", "*.none", {"names": ["shop-64"], "before": {"/etc/shop": "x"}}, id="new service"),
+        pytest.param("", "*.db", {"names": [], "before": {}}, id="host has existing data of the service"),
+        pytest.param(
+            "__shop_requires: {{memory: 1}}", "*.none", {"names": [], "before": {}}, id="role has requirements"
+        ),
     ],
 )
 def test_packages_are_installed_early_only_where_no_role_could_refuse(
@@ -155,6 +157,6 @@ def test_packages_are_installed_early_only_where_no_role_could_refuse(
     ]
     play = {"hosts": "shop", "gather_facts": False, "tags": ["shop"], "tasks": tasks}
     (tmp_path / "play.json").write_text(json.dumps([play]), encoding="utf-8")
-    done = run(tmp_path / "play.json", 1)
-    assert done.returncode == 0, done.stdout + done.stderr
+    result = run(tmp_path / "play.json", 1)
+    assert result.returncode == 0, result.stdout + result.stderr
     assert json.loads((tmp_path / "packages").read_text(encoding="utf-8")) == expected

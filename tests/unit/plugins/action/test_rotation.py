@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The action that keeps the journal, and the lookups that follow it, in runs of Ansible that end in the middle."""
+"""The rotation action, which keeps the journal, and the lookups that read it, including interrupted Ansible runs."""
 
 from __future__ import annotations
 
@@ -50,7 +50,7 @@ LOOKUPS = {
 
 
 class Site:
-    """An inventory of one host without connection, with one secret that alternates."""
+    """An inventory of one local host, with one secret that rotates between alternating users."""
 
     def __init__(self, directory: Path) -> None:
         self.directory = directory
@@ -64,9 +64,9 @@ class Site:
         }
         hosts = {"db1": {"ansible_connection": "local"}}
         (directory / "hosts.yml").write_text(yaml.safe_dump({"all": {"vars": settings, "hosts": hosts}}))
-        with self.store.transaction("shop") as held:
-            held["app"] = Secret("old-password", "2026-01-01T00:00:00Z", policy=Policy(rotation="alternate"))
-            held["salt"] = Secret("salt", "2026-01-01T00:00:00Z", policy=Policy(rotation="none"))
+        with self.store.transaction("shop") as stored:
+            stored["app"] = Secret("old-password", "2026-01-01T00:00:00Z", policy=Policy(rotation="alternate"))
+            stored["salt"] = Secret("salt", "2026-01-01T00:00:00Z", policy=Policy(rotation="none"))
 
     @property
     def store(self) -> VaultFiles:
@@ -79,7 +79,7 @@ class Site:
         return self.store.read("shop")["app"]
 
     def run(self, *steps: dict[str, Any], check: bool = False) -> tuple[list[dict[str, Any]], str]:
-        """Carry out the steps in one run, and look things up after each. Return what was found, and all output."""
+        """Run the steps in one play and evaluate the lookups after each. Return their results and the full output."""
         out = self.directory / "out"
         out.unlink(missing_ok=True)
         tasks: list[dict[str, Any]] = []
@@ -94,18 +94,18 @@ class Site:
                     "no_log": True,
                 },
             ]
-        book = self.directory / "play.yml"
-        book.write_text(yaml.safe_dump([{"hosts": "all", "gather_facts": False, "tasks": tasks}]), encoding="utf-8")
+        playbook = self.directory / "play.yml"
+        playbook.write_text(yaml.safe_dump([{"hosts": "all", "gather_facts": False, "tasks": tasks}]), encoding="utf-8")
         argv = [sys.executable, "-m", "ansible", "playbook", "-vvv", "--diff", "-i", str(self.directory / "hosts.yml")]
-        done = subprocess.run(  # noqa: S603 - our own
-            [*argv, *(["--check"] if check else []), str(book)],
+        process = subprocess.run(  # noqa: S603 - trusted arguments
+            [*argv, *(["--check"] if check else []), str(playbook)],
             env={**os.environ, "ANSIBLE_CONFIG": str(ROOT / "ansible.cfg"), "ANSIBLE_STDOUT_CALLBACK": "default"},
             capture_output=True,
             encoding="utf-8",
             check=False,
         )
-        found = [json.loads(line) for line in out.read_text().splitlines()] if out.exists() else []
-        return found, done.stdout + done.stderr
+        results = [json.loads(line) for line in out.read_text().splitlines()] if out.exists() else []
+        return results, process.stdout + process.stderr
 
 
 @pytest.fixture
@@ -120,12 +120,12 @@ def phase(name: str) -> tuple[dict[str, str], dict[str, str]]:
 BEGIN = {"state": "begun", "secrets": ["shop/app"]}
 
 
-def test_a_rotation_from_its_start_to_its_end(site: Site) -> None:
+def test_lookups_follow_each_phase_of_a_complete_rotation(site: Site) -> None:
     steps = [step for name in ("added", "verified", "switched", "drained", "retired") for step in phase(name)]
-    found, output = site.run(BEGIN, *steps, {"state": "closed"})
+    results, output = site.run(BEGIN, *steps, {"state": "closed"})
     new = site.secret.current
     assert site.secret == Secret(new, site.secret.created, policy=Policy(rotation="alternate"), slot="b")
-    assert len(found) == 12, output
+    assert len(results) == 12, output
     names = [
         "begun",
         *(
@@ -134,7 +134,7 @@ def test_a_rotation_from_its_start_to_its_end(site: Site) -> None:
             for state in ("entered", "finished")
         ),
     ]
-    by_step = dict(zip([*names, "closed"], found, strict=True))
+    by_step = dict(zip([*names, "closed"], results, strict=True))
 
     def logins(step: str) -> dict[str, Any]:
         accounts = by_step[step]["accounts"]
@@ -149,17 +149,17 @@ def test_a_rotation_from_its_start_to_its_end(site: Site) -> None:
     for step in names[:9]:
         assert logins(step) == {"app_a": "old-password", "app_b": new}, step
     assert logins("entered retired") == logins("closed") == {"app_b": new}
-    one, other = by_step["finished added"], by_step["entered retired"]
-    assert one["own"] == {
+    at_added, at_retired = by_step["finished added"], by_step["entered retired"]
+    assert at_added["own"] == {
         "pool": {"password": "old-password", "login": True},
         "pool_b": {"password": new, "login": True, "member_of": ["pool"]},
     }
-    assert {name: entry["login"] for name, entry in other["own"].items()} == {"pool": False, "pool_b": True}
-    assert (one["user"], other["user"], by_step["closed"]["user"]) == ("pool", "pool_b", "pool_b")
-    assert one["users"] == [{"name": "pool", "password": "old-password"}, {"name": "pool_b", "password": new}]
-    assert other["users"] == [{"name": "pool", "former": "old-password"}, {"name": "pool_b", "password": new}]
+    assert {name: entry["login"] for name, entry in at_retired["own"].items()} == {"pool": False, "pool_b": True}
+    assert (at_added["user"], at_retired["user"], by_step["closed"]["user"]) == ("pool", "pool_b", "pool_b")
+    assert at_added["users"] == [{"name": "pool", "password": "old-password"}, {"name": "pool_b", "password": new}]
+    assert at_retired["users"] == [{"name": "pool", "former": "old-password"}, {"name": "pool_b", "password": new}]
     assert by_step["closed"]["users"] == [{"name": "pool"}, {"name": "pool_b", "password": new}]
-    assert (one["others"], other["others"], by_step["closed"]["others"]) == ([new], ["old-password"], [])
+    assert (at_added["others"], at_retired["others"], by_step["closed"]["others"]) == ([new], ["old-password"], [])
     assert [step for step in by_step if by_step[step]["rotating"]] == ["begun", "entered added"]
     for step in by_step:
         before = step in names[:5]
@@ -179,95 +179,95 @@ def test_a_rotation_from_its_start_to_its_end(site: Site) -> None:
         assert value not in output
 
 
-def test_all_that_a_lost_host_knows_is_rotated(site: Site) -> None:
-    with site.store.transaction("pki") as held:
-        fill_authority(held, "north", datetime.now(UTC))
-    found, output = site.run({"state": "begun", "lost": "db1"})
-    begun = [line["secret"] for line in found[0]["result"]["rotations"]]
-    assert begun == [f"pki/{n}_{p}" for n in ("intermediate", "root") for p in ("certificate", "key")] + ["shop/app"]
+def test_secrets_of_a_lost_host_are_rotated_or_reported_as_manual(site: Site) -> None:
+    with site.store.transaction("pki") as stored:
+        fill_authority(stored, "north", datetime.now(UTC))
+    results, output = site.run({"state": "begun", "lost": "db1"})
+    started = [line["secret"] for line in results[0]["result"]["rotations"]]
+    assert started == [f"pki/{n}_{p}" for n in ("intermediate", "root") for p in ("certificate", "key")] + ["shop/app"]
     assert "db1 knows shop/salt as well, which only a person can change" in " ".join(output.split())
     assert "this inventory has no such host" in site.run({"state": "begun", "lost": "db2"})[1]
 
 
-def test_a_run_that_died_is_followed_and_the_new_one_goes_on(site: Site) -> None:
+def test_interrupted_rotation_is_resumed_by_the_next_run(site: Site) -> None:
     site.run(BEGIN, *phase("added"), phase("verified")[0])
-    begun = site.secret
-    found, output = site.run(BEGIN, *phase("verified"), phase("switched")[0])
-    assert len(found) == 4, output
-    assert site.secret.current == begun.next
-    assert found[0]["result"]["rotations"][0]["next_phase"] == "verified"
+    started = site.secret
+    results, output = site.run(BEGIN, *phase("verified"), phase("switched")[0])
+    assert len(results) == 4, output
+    assert site.secret.current == started.next
+    assert results[0]["result"]["rotations"][0]["next_phase"] == "verified"
     assert site.secret.journal is not None
-    assert begun.journal is not None
-    assert site.secret.journal.id == begun.journal.id
+    assert started.journal is not None
+    assert site.secret.journal.id == started.journal.id
 
 
-def test_a_second_controller_is_refused(site: Site) -> None:
+def test_second_controller_is_refused_unless_it_breaks_the_lock(site: Site) -> None:
     site.run(BEGIN)
-    with site.store.transaction("shop") as held:
-        journal = held["app"].journal
+    with site.store.transaction("shop") as stored:
+        journal = stored["app"].journal
         assert journal is not None
-        held["app"] = replace(
-            held["app"], journal=replace(journal, controller="bob@desk, process 1", until="2126-01-01T00:00:00Z")
+        stored["app"] = replace(
+            stored["app"], journal=replace(journal, controller="bob@desk, process 1", until="2126-01-01T00:00:00Z")
         )
     before = site.secret
-    found, output = site.run(BEGIN)
-    assert not found
+    results, output = site.run(BEGIN)
+    assert not results
     assert "shop/app: bob@desk, process 1 is at work on its rotation, phase after 'prepared'" in output
     assert site.secret == before
-    found, _ = site.run({**BEGIN, "take_over": True})
-    assert found[0]["result"]["changed"]
+    results, _ = site.run({**BEGIN, "take_over": True})
+    assert results[0]["result"]["changed"]
 
 
-def test_going_back(site: Site) -> None:
+def test_aborted_rotation_rolls_back_to_the_old_secret(site: Site) -> None:
     before = site.secret
     site.run(BEGIN, *(step for name in ("added", "verified", "switched") for step in phase(name)))
     assert site.secret.current != "old-password"
     steps = [step for name in ("switched", "drained", "retired") for step in phase(name)]
-    found, output = site.run({"state": "aborted", "secrets": ["shop/app"]}, *steps, {"state": "closed"})
+    results, output = site.run({"state": "aborted", "secrets": ["shop/app"]}, *steps, {"state": "closed"})
     assert site.secret == before, output
-    assert [step["leaving"] for step in found[2:5]] == [["app_b"], ["app_b"], []]
+    assert [step["leaving"] for step in results[2:5]] == [["app_b"], ["app_b"], []]
 
 
-def test_check_mode_writes_nothing_and_refuses_what_can_not_be(site: Site) -> None:
+def test_check_mode_writes_nothing_and_rejects_unrotatable_secrets(site: Site) -> None:
     before = site.secret
-    found, output = site.run(BEGIN, phase("added")[0], check=True)
-    assert found[0]["result"]["changed"], output
+    results, output = site.run(BEGIN, phase("added")[0], check=True)
+    assert results[0]["result"]["changed"], output
     assert site.secret == before
-    found, output = site.run({"state": "begun", "secrets": ["shop/salt"]}, check=True)
-    assert not found
+    results, output = site.run({"state": "begun", "secrets": ["shop/salt"]}, check=True)
+    assert not results
     assert "shop/salt: is never rotated (rotation: none); what can be rotated: shop/app" in output
 
 
-def test_the_list(site: Site) -> None:
-    found, _ = site.run(BEGIN, {"state": "listed"})
-    result = found[1]["result"]
+def test_listing_shows_rotation_progress_without_secret_values(site: Site) -> None:
+    results, _ = site.run(BEGIN, {"state": "listed"})
+    result = results[1]["result"]
     assert [line["secret"] for line in result["rotations"]] == ["shop/app", "shop/salt"]
     assert result["table"][0].split() == ["secret", "kind", "age", "next", "rotation", "under", "way"]
     assert "'prepared' done, 'added' next" in result["table"][1]
     assert "old-password" not in json.dumps(result)
 
 
-def test_the_parts_of_the_ca_change_together(site: Site) -> None:
-    with site.store.transaction("pki") as held:
-        fill_authority(held, "lab", datetime.now(UTC))
+def test_ca_keys_and_certificates_rotate_and_roll_back_together(site: Site) -> None:
+    with site.store.transaction("pki") as stored:
+        fill_authority(stored, "lab", datetime.now(UTC))
     before = dict(site.store.read("pki"))
     begin = {"state": "begun", "secrets": ["pki/ca"]}
     assert site.run(begin, check=True)[0][0]["result"]["changed"]
     assert site.store.read("pki") == before
-    found, output = site.run({"state": "begun", "secrets": ["pki/root_key"]})
-    assert not found
+    results, output = site.run({"state": "begun", "secrets": ["pki/root_key"]})
+    assert not results
     assert "pki/root_key: is a part of the CA; name pki/ca or pki/intermediate to rotate it" in output
     site.run(begin, *phase("added"))
-    begun = dict(site.store.read("pki"))
+    started = dict(site.store.read("pki"))
     site.run(begin, {"state": "begun", "due": True}, *phase("verified"), phase("switched")[0])
     after = site.store.read("pki")
-    assert {name: secret.current for name, secret in after.items()} == {n: s.next for n, s in begun.items()}
+    assert {name: secret.current for name, secret in after.items()} == {n: s.next for n, s in started.items()}
     assert {name: secret.previous for name, secret in after.items()} == {n: s.current for n, s in before.items()}
-    found, output = site.run({"state": "begun", "secrets": ["pki/intermediate"]})
-    assert not found
+    results, output = site.run({"state": "begun", "secrets": ["pki/intermediate"]})
+    assert not results
     assert "pki/intermediate: a rotation of pki/root_certificate, " in output
     steps = [step for name in ("switched", "drained", "retired") for step in phase(name)]
-    found, output = site.run({"state": "aborted", "secrets": ["pki/ca"]}, *steps, {"state": "closed"})
+    results, output = site.run({"state": "aborted", "secrets": ["pki/ca"]}, *steps, {"state": "closed"})
     assert site.store.read("pki") == before, output
     for secret in (*before.values(), *after.values()):
         assert secret.current not in output

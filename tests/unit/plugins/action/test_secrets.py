@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The first task of a run, on inventories that no site plugin has read."""
+"""The secrets action, the first task of a run, validates inventories that the site plugin has not parsed."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ INI = "[etcd]\ndb1 zone=a ansible_connection=local\n\n[all:vars]\nansible_become
 
 
 @pytest.mark.parametrize(
-    ("text", "said"),
+    ("text", "errors"),
     [
         pytest.param(
             f"{INI}base_users={{'eve': {{'sudoo': False}}}}\nbase_audit=perhaps\n",
@@ -30,7 +30,7 @@ INI = "[etcd]\ndb1 zone=a ansible_connection=local\n\n[all:vars]\nansible_become
                 'inventory: base_audit ("perhaps"): neither true nor false; write true or false',
                 "inventory: base_users.eve.sudoo: unknown key; did you mean 'sudo'? known: keys, sudo",
             ],
-            id="slips of the keyboard",
+            id="typos",
         ),
         pytest.param(
             f"{INI}site_domain=north.example.org  # ours\nredis_group=caches  # theirs\n",
@@ -39,17 +39,19 @@ INI = "[etcd]\ndb1 zone=a ansible_connection=local\n\n[all:vars]\nansible_become
                 "value; write the comment on a line of its own",
                 'inventory: site_domain ("north.example.org  # ours"): no domain; write the name alone',
             ],
-            id="a comment",
+            id="inline comment",
         ),
         pytest.param(
             f"\ufeff# Ours\n{INI}", ["hosts.ini: the file: begins with a byte-order mark; save it without"], id="BOM"
         ),
         pytest.param(
-            f"{INI}base_users={{'eve': {{'sudo': 'no'}}}}\nbase_audit={{{{ 'perhaps' }}}}\n", [], id="what roles read"
+            f"{INI}base_users={{'eve': {{'sudo': 'no'}}}}\nbase_audit={{{{ 'perhaps' }}}}\n",
+            [],
+            id="values that the roles evaluate",
         ),
     ],
 )
-def test_what_can_not_be_is_refused_before_anything_changes(tmp_path: Path, text: str, said: list[str]) -> None:
+def test_invalid_inventory_is_reported_before_secrets_are_written(tmp_path: Path, text: str, errors: list[str]) -> None:
     inventory = tmp_path / "inventory/hosts.ini"
     inventory.parent.mkdir()
     inventory.write_text(text, encoding="utf-8")
@@ -60,14 +62,14 @@ def test_what_can_not_be_is_refused_before_anything_changes(tmp_path: Path, text
         "ANSIBLE_CONFIG": str(CHECKOUT / "ansible.cfg"),
         "ANSIBLE_VAULT_PASSWORD_FILE": str(tmp_path / "password"),
     }
-    program = Path(sys.executable).with_name("ansible-playbook")
-    done = subprocess.run(
-        [program, "-i", inventory, tmp_path / "play.yml"],
+    executable = Path(sys.executable).with_name("ansible-playbook")
+    result = subprocess.run(
+        [executable, "-i", inventory, tmp_path / "play.yml"],
         env=os.environ | environment,
         capture_output=True,
         text=True,
         check=False,
     )
-    lines = (line.strip().removeprefix(f"{inventory.parent}/") for line in done.stdout.splitlines())
-    assert sorted(line for line in lines if line.startswith(("inventory: ", "hosts.ini: "))) == said
-    assert not (said and (inventory.parent / "secrets").exists())
+    lines = (line.strip().removeprefix(f"{inventory.parent}/") for line in result.stdout.splitlines())
+    assert sorted(line for line in lines if line.startswith(("inventory: ", "hosts.ini: "))) == errors
+    assert not (errors and (inventory.parent / "secrets").exists())

@@ -40,26 +40,28 @@ SITE = {
 
 @dataclass(frozen=True)
 class Site:
-    """A site of three hosts whose secrets can be in files or on a server."""
+    """A site of three hosts whose secrets backend is either files or a KV server."""
 
     directory: Path
     server: FakeKV
 
     def play(self, name: str, *options: str, fails: bool = False, **variables: object) -> str:
-        """Run a playbook of the checkout; what it printed."""
-        ours = {name: value for name, value in os.environ.items() if not name.startswith(("ANSIBLE_", "HOLDFAST_"))}
-        ours |= {
+        """Run a playbook of the checkout and return its output."""
+        environment = {
+            name: value for name, value in os.environ.items() if not name.startswith(("ANSIBLE_", "HOLDFAST_"))
+        }
+        environment |= {
             "ANSIBLE_CONFIG": str(CHECKOUT / "ansible.cfg"),
             "ANSIBLE_VAULT_PASSWORD_FILE": str(self.directory.parent / "password"),
             "VAULT_TOKEN": self.server.token(DATA),
         }
-        program = str(Path(sys.executable).with_name("ansible-playbook"))
-        argv = [program, "-i", str(self.directory), f"playbooks/{name}.yml", "-e", json.dumps(variables), *options]
-        done = subprocess.run(argv, cwd=CHECKOUT, env=ours, capture_output=True, text=True, check=False)
-        assert (done.returncode != 0) == fails, done.stdout + done.stderr
-        said = " ".join((done.stdout + done.stderr).split())
-        assert "hunter" not in said
-        return said
+        executable = str(Path(sys.executable).with_name("ansible-playbook"))
+        argv = [executable, "-i", str(self.directory), f"playbooks/{name}.yml", "-e", json.dumps(variables), *options]
+        result = subprocess.run(argv, cwd=CHECKOUT, env=environment, capture_output=True, text=True, check=False)
+        assert (result.returncode != 0) == fails, result.stdout + result.stderr
+        output = " ".join((result.stdout + result.stderr).split())
+        assert "hunter" not in output
+        return output
 
     def write(self, **values: Mapping[str, str]) -> Path:
         file = self.directory.parent / "old.yml"
@@ -82,38 +84,38 @@ def site(tmp_path: Path) -> Iterator[Site]:
     server.stop()
 
 
-def test_import_and_move(site: Site) -> None:
+def test_secrets_are_imported_and_moved_between_backends(site: Site) -> None:
     file = site.write(etcd={"root": "hunter2"}, shop={"app": "hunter3"})
-    given = {"secrets_import_file": str(file)}
-    said = site.play("secrets_import", "--check", **given)
-    assert "'created': ['etcd/root', 'shop/app'], 'replaced': [], 'unchanged': []" in said
+    import_vars = {"secrets_import_file": str(file)}
+    output = site.play("secrets_import", "--check", **import_vars)
+    assert "'created': ['etcd/root', 'shop/app'], 'replaced': [], 'unchanged': []" in output
     assert not (site.directory / "secrets").exists()
-    site.play("secrets_import", **given)
+    site.play("secrets_import", **import_vars)
     assert "shop/app alternate 0 d" in site.play("secrets")
-    # A second value is named and refused, all of it; then replaced.
+    # A conflicting value is reported and the entire import is refused, until replacement is requested.
     file = site.write(etcd={"root": "hunter2"}, shop={"app": "hunter4"})
-    assert "shop/app: there already, with another value" in site.play("secrets_import", fails=True, **given)
-    site.play("secrets_import", **given, secrets_import_replace=True)
+    assert "shop/app: there already, with another value" in site.play("secrets_import", fails=True, **import_vars)
+    site.play("secrets_import", **import_vars, secrets_import_replace=True)
     site.write(etcd={"rot": "hunter5"})
-    assert "etcd/rot: no secret of this site. Known are base/" in site.play("secrets_import", fails=True, **given)
-    # To the server: seen in check mode, copied, proved, and used.
+    assert "etcd/rot: no secret of this site. Known are base/" in site.play("secrets_import", fails=True, **import_vars)
+    # Move to the KV server: preview in check mode, then copy, verify and use the secrets.
     site.play("secrets_move", "--check", secrets_move_to="kv")
     assert site.server.entries == {}
-    said = site.play("secrets_move", secrets_move_to="kv", secrets_move_remove=True)
-    assert "Set secrets_backend: kv. Until then, runs go on using 'files'" in said
+    output = site.play("secrets_move", secrets_move_to="kv", secrets_move_remove=True)
+    assert "Set secrets_backend: kv. Until then, runs go on using 'files'" in output
     assert list((site.directory / "secrets").glob("*.yml")) == []
-    held = store(site.server)
-    assert held.read("etcd")["root"].current == "hunter2"
-    assert held.read("shop")["app"].current == "hunter4"
+    kv_backend = store(site.server)
+    assert kv_backend.read("etcd")["root"].current == "hunter2"
+    assert kv_backend.read("shop")["app"].current == "hunter4"
     assert "shop/app" in site.play("secrets", secrets_backend="kv")
-    # And back.
+    # Move back to files.
     site.play("secrets_move", secrets_move_to="files", secrets_backend="kv")
     assert sorted(path.name for path in (site.directory / "secrets").glob("*.yml")) == ["etcd.yml", "shop.yml"]
     assert "Set secrets_backend" in site.play("secrets_move", secrets_move_to="files", secrets_backend="kv")
 
 
-def test_an_import_of_a_ca_has_to_fit_together(site: Site) -> None:
+def test_import_of_a_ca_certificate_without_its_key_is_rejected(site: Site) -> None:
     file = site.write(pki={"root_certificate": "-----BEGIN CERTIFICATE-----\nhunter2\n-----END CERTIFICATE-----\n"})
-    said = site.play("secrets_import", secrets_import_file=str(file), fails=True)
-    assert "pki/root_key" in said
+    output = site.play("secrets_import", secrets_import_file=str(file), fails=True)
+    assert "pki/root_key" in output
     assert not (site.directory / "secrets").exists()

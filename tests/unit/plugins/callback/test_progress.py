@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The progress callback in real runs over local connections: what stands on the screen, and what must not."""
+"""The progress callback in real runs over local connections: what the output must and must not contain."""
 
 from __future__ import annotations
 
@@ -63,7 +63,7 @@ TASKS = """
 
 @pytest.fixture
 def site(tmp_path: Path) -> Path:
-    """A directory with a play of one role, and three hosts: two local ones, one that nothing answers for."""
+    """A directory with a play of one role and three hosts: two local and one unreachable."""
     (tmp_path / "roles/demo/tasks").mkdir(parents=True)
     (tmp_path / "roles/demo/tasks/main.yml").write_text(f"---{TASKS}")
     (tmp_path / "play.yml").write_text(f"---{PLAY}")
@@ -78,7 +78,7 @@ def site(tmp_path: Path) -> Path:
 
 
 def environment(site: Path) -> dict[str, str]:
-    """What a run needs to find the collection of this checkout, and nothing of the caller's configuration."""
+    """An environment that finds this checkout's collection and ignores the caller's configuration."""
     kept = {name: value for name, value in os.environ.items() if not name.startswith(("ANSIBLE_", "HOLDFAST_"))}
     return kept | {
         "ANSIBLE_COLLECTIONS_PATH": str(ROOT / "collections"),
@@ -100,10 +100,10 @@ def run(site: Path, *options: str) -> subprocess.CompletedProcess[str]:
     )
 
 
-def test_a_run_without_a_terminal(site: Path) -> None:
-    done = run(site, "--diff")
-    out = done.stdout
-    assert done.returncode in (4, 6), done.stderr
+def test_output_without_a_terminal_is_plain_and_honors_no_log(site: Path) -> None:
+    result = run(site, "--diff")
+    out = result.stdout
+    assert result.returncode in (4, 6), result.stderr
     for text in (
         "== demo: Converge demo\n",
         "  changed      one  Change items: two\n",
@@ -115,18 +115,18 @@ def test_a_run_without_a_terminal(site: Path) -> None:
         "  unreachable  three  Change something\n",
     ):
         assert text in out, out
-    assert "CONFIDENTIAL" not in out + done.stderr
+    assert "CONFIDENTIAL" not in out + result.stderr
     assert "\033" not in out
     assert "invocation" not in out
     table = out[out.rindex("service ") :].splitlines()
     assert "UNREACHABLE three (Change something); FAILED two (Break for good)" in table[1]
-    figures = json.loads((site / "figures.json").read_text())
+    statistics = json.loads((site / "figures.json").read_text())
     # echo, two items, secret, copy (2), ping
-    assert figures["services"]["demo"]["round_trips"] == {"one": 7, "two": 8, "three": 0}
-    assert figures["services"]["demo"]["changed"] == 9
+    assert statistics["services"]["demo"]["round_trips"] == {"one": 7, "two": 8, "three": 0}
+    assert statistics["services"]["demo"]["changed"] == 9
 
 
-def test_check_mode_and_verbosity(site: Path) -> None:
+def test_verbose_check_mode_shows_results_and_honors_no_log(site: Path) -> None:
     out = run(site, "--check", "-v", "--limit", "one").stdout
     assert "== demo: Converge demo (check mode)" in out
     assert '"ping": "pong"' in out
@@ -134,36 +134,36 @@ def test_check_mode_and_verbosity(site: Path) -> None:
 
 
 def test_a_terminal_shows_the_running_task(site: Path) -> None:
-    ours, theirs = pty.openpty()
+    master_fd, slave_fd = pty.openpty()
     with subprocess.Popen(
         command("--limit", "one"),
         cwd=site,
         env=environment(site),
-        stdout=theirs,
-        stderr=theirs,
+        stdout=slave_fd,
+        stderr=slave_fd,
         stdin=subprocess.DEVNULL,
     ) as process:
-        os.close(theirs)
-        seen = b""
+        os.close(slave_fd)
+        output = b""
         while True:
             try:
-                chunk = os.read(ours, 65536)
+                chunk = os.read(master_fd, 65536)
             except OSError:  # the other end is closed
                 break
             if not chunk:
                 break
-            seen += chunk
-    os.close(ours)
-    text = seen.decode()
+            output += chunk
+    os.close(master_fd)
+    text = output.decode()
     assert process.returncode == 0, text
     assert "Run on the controller (1 done)\r\033[2K" in text
     assert "changed      one  Change something" in text
     assert text.rindex("\033[2K") < text.rindex("service ")
 
 
-def test_under_ansible_runner(site: Path) -> None:
+def test_output_under_ansible_runner_has_no_status_line_or_secrets(site: Path) -> None:
     runner = pytest.importorskip("ansible_runner")
-    done = runner.run(
+    result = runner.run(
         private_data_dir=str(site / "job"),
         project_dir=str(site),
         playbook="play.yml",
@@ -172,8 +172,8 @@ def test_under_ansible_runner(site: Path) -> None:
         envvars=environment(site),
         quiet=True,
     )
-    text = "\n".join(event["stdout"] for event in done.events)
-    assert (done.status, done.rc) == ("successful", 0), text
+    text = "\n".join(event["stdout"] for event in result.events)
+    assert (result.status, result.rc) == ("successful", 0), text
     assert "changed      one  Change something" in text
     assert "service  " in text
     assert "\033[2K" not in text
@@ -181,27 +181,31 @@ def test_under_ansible_runner(site: Path) -> None:
 
 
 @pytest.mark.parametrize(
-    ("task", "left"),
+    ("task", "still_cached"),
     [
         ({"ansible.builtin.command": "/bin/true", "changed_when": "inventory_hostname == 'one'"}, ["two"]),
         ({"ansible.builtin.fail": None, "when": "inventory_hostname == 'one'", "ignore_errors": True}, ["two"]),
         ({"ansible.builtin.command": "/bin/true", "changed_when": False}, ["one", "two"]),
         ({"ansible.builtin.command": "/bin/true", "delegate_to": "two", "run_once": True}, []),
     ],
-    ids=["a change", "a failure", "no change", "a change elsewhere"],
+    ids=["change", "failure", "no change", "delegated change"],
 )  # fmt: skip
-def test_what_is_settled_on_a_host_is_forgotten_when_something_changes(
-    site: Path, task: dict[str, Any], left: list[str]
+def test_change_or_failure_invalidates_the_unchanged_cache(
+    site: Path, task: dict[str, Any], still_cached: list[str]
 ) -> None:
     files = {hashlib.sha256(host.encode()).hexdigest(): host for host in ("one", "two")}
-    settled = f"{site}/tmp/ansible-local-*/holdfast-settled"
-    lay = {"ansible.builtin.shell": f"cd {settled} && touch {' '.join(files)}", "changed_when": False}
-    look = {"ansible.builtin.shell": f"ls {settled} > {site}/left || true", "changed_when": False, "run_once": True}
-    play = {"name": "demo", "hosts": "one,two", "gather_facts": False, "tasks": [lay, task, look]}
+    cache_directory = f"{site}/tmp/ansible-local-*/holdfast-settled"
+    fill_cache = {"ansible.builtin.shell": f"cd {cache_directory} && touch {' '.join(files)}", "changed_when": False}
+    list_cache = {
+        "ansible.builtin.shell": f"ls {cache_directory} > {site}/left || true",
+        "changed_when": False,
+        "run_once": True,
+    }
+    play = {"name": "demo", "hosts": "one,two", "gather_facts": False, "tasks": [fill_cache, task, list_cache]}
     (site / "play.yml").write_text(json.dumps([play]))
-    done = subprocess.run(
+    result = subprocess.run(
         command(), cwd=site, env=environment(site) | {"ANSIBLE_LOCAL_TEMP": str(site / "tmp")},
         capture_output=True, text=True, check=False, timeout=120,
     )  # fmt: skip
-    assert done.returncode == 0, done.stdout
-    assert sorted(files[name] for name in (site / "left").read_text().split()) == left
+    assert result.returncode == 0, result.stdout
+    assert sorted(files[name] for name in (site / "left").read_text().split()) == still_cached

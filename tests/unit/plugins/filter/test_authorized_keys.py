@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Key files of administrators."""
+"""The authorized_keys filter: SSH key files of administrators."""
 
 from __future__ import annotations
 
@@ -29,7 +29,7 @@ KEY = "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIJ1"
         ),
     ],
 )
-def test_authorized_keys(users: dict[str, Any], files: dict[str, Any]) -> None:
+def test_each_user_gets_an_authorized_keys_file(users: dict[str, Any], files: dict[str, Any]) -> None:
     assert authorized_keys(users, "/keys") == files
 
 
@@ -48,11 +48,11 @@ def test_authorized_keys(users: dict[str, Any], files: dict[str, Any]) -> None:
         f'from="10.0.0.0/8,fd00::/64",command="echo \\"hi there\\"" {KEY} ada',
     ],
 )
-def test_a_key(key: str) -> None:
+def test_valid_public_key_is_accepted(key: str) -> None:
     assert authorized_keys({"ada": {"keys": [key]}}, "/k")["/k/ada"]["content"] == f"{key}\n"
 
 
-def test_keys_of_a_yaml_block() -> None:
+def test_keys_from_a_yaml_block_scalar_are_accepted() -> None:
     users = {"anna.schmidt": {"keys": [f"{KEY}\n", f"{KEY} a\n{KEY} b\n"]}}
     assert authorized_keys(users, "/k")["/k/anna.schmidt"]["content"] == f"{KEY}\n{KEY} a\n{KEY} b\n"
 
@@ -76,14 +76,14 @@ def test_keys_of_a_yaml_block() -> None:
         {"key": KEY},
     ],
 )
-def test_what_is_no_key(key: Any) -> None:
+def test_invalid_public_key_is_rejected(key: Any) -> None:
     with pytest.raises(AnsibleFilterError) as caught:
         authorized_keys({"ada": {"keys": [KEY, key]}}, "/k")
     assert f"authorized_keys: ada.keys[1] is no SSH public key: {str(key)[:40]!r}" in str(caught.value)
 
 
 @pytest.mark.parametrize("user", [{}, {"keys": []}, {"keys": None}, None])
-def test_a_user_without_keys(user: Any) -> None:
+def test_user_without_keys_is_rejected(user: Any) -> None:
     with pytest.raises(AnsibleFilterError, match="ada has no `keys`: give a list of SSH public keys"):
         authorized_keys({"ada": user}, "/k")
 
@@ -92,11 +92,11 @@ def test_a_user_without_keys(user: Any) -> None:
     "name",
     ["Ada", "a da", "../ada", "ada/x", "", "1ada", "-ada", "ada\n", "\N{LATIN SMALL LETTER A WITH DIAERESIS}", 7],
 )
-def test_what_is_no_user_name(name: Any) -> None:
+def test_invalid_user_name_is_rejected(name: Any) -> None:
     with pytest.raises(AnsibleFilterError, match=r"is no user name: lower-case letters, digits, _, \. and -") as caught:
         authorized_keys({name: {"keys": [KEY]}}, "/k")
     assert repr(name) in str(caught.value)
 
 
-def test_ansible_finds_it() -> None:
+def test_filter_is_registered() -> None:
     assert FilterModule().filters() == {"authorized_keys": authorized_keys}

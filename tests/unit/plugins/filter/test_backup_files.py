@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The files with which a service copies itself."""
+"""The backup_files filter: the files that set up a service's backups."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ STORE = {
     "known_hosts": ["[10.0.0.1]:2222 ssh-ed25519 AAAA"],
     "every": 3600,
 }
-GIVEN: dict[str, Any] = {
+CONFIG: dict[str, Any] = {
     "service": "kubernetes",
     "title": "Kubernetes",
     "cluster": "north",
@@ -38,18 +38,18 @@ GIVEN: dict[str, Any] = {
 backup_files = FilterModule().filters()["backup_files"]
 
 
-def test_what_the_program_is_told_is_what_it_reads() -> None:
-    files = backup_files(GIVEN)
-    told = json.loads(files["/etc/holdfast/backup/kubernetes/settings.json"]["content"])
-    settings = restic.Settings(**told)
+def test_generated_settings_are_accepted_by_the_backup_script() -> None:
+    files = backup_files(CONFIG)
+    written = json.loads(files["/etc/holdfast/backup/kubernetes/settings.json"]["content"])
+    settings = restic.Settings(**written)
     assert settings.repositories == {"backup-a1": "sftp:backup-a1:/data"}
     assert settings.every == 3600
     assert f"{settings.password_file}" in files
     assert f"{settings.ssh_config}" in files
 
 
-def test_secrets_are_for_root_alone_and_in_no_other_file() -> None:
-    files = backup_files(GIVEN)
+def test_secrets_appear_only_in_files_with_mode_0600() -> None:
+    files = backup_files(CONFIG)
     for path, file in files.items():
         if path.startswith("/etc/holdfast/"):
             assert file["mode"] == "0600"
@@ -58,24 +58,24 @@ def test_secrets_are_for_root_alone_and_in_no_other_file() -> None:
             assert "KEY\n" not in file["content"]
 
 
-def test_hosts_with_data_of_their_own_have_repositories_of_their_own() -> None:
-    """Two of them would make one at the same moment, and neither could read it."""
-    files = backup_files({**GIVEN, "directory": "db1"})
-    told = json.loads(files["/etc/holdfast/backup/kubernetes/settings.json"]["content"])
-    assert told["repositories"] == {"backup-a1": "sftp:backup-a1:/data/db1"}
+def test_hosts_with_separate_data_get_separate_repositories() -> None:
+    """Otherwise two hosts would initialize the same repository at once, and neither could read it."""
+    files = backup_files({**CONFIG, "directory": "db1"})
+    written = json.loads(files["/etc/holdfast/backup/kubernetes/settings.json"]["content"])
+    assert written["repositories"] == {"backup-a1": "sftp:backup-a1:/data/db1"}
 
 
 def test_without_repositories_there_are_no_files() -> None:
-    assert backup_files({**GIVEN, "repositories": []}) == {}
+    assert backup_files({**CONFIG, "repositories": []}) == {}
 
 
-@pytest.mark.parametrize("given", [{**GIVEN, "keeep": {}}, {key: GIVEN[key] for key in GIVEN if key != "after"}])
-def test_what_is_missing_or_unknown_is_named(given: dict[str, Any]) -> None:
+@pytest.mark.parametrize("config", [{**CONFIG, "keeep": {}}, {key: CONFIG[key] for key in CONFIG if key != "after"}])
+def test_missing_or_unknown_key_is_named_in_the_error(config: dict[str, Any]) -> None:
     with pytest.raises(AnsibleFilterError, match=r"^backup_files: (keeep|after): "):
-        backup_files(given)
+        backup_files(config)
 
 
-def test_a_service_that_copies_itself_has_a_timer_and_nothing_else() -> None:
+def test_service_with_its_own_backup_command_gets_only_unit_and_timer() -> None:
     files = backup_files({"service": "shop", "after": "shop.service", "program": "/usr/bin/shop copy"})
     assert sorted(files) == [f"/etc/systemd/system/holdfast-backup-shop.{kind}" for kind in ("service", "timer")]
     assert "\nExecStart=/usr/bin/shop copy\n" in files["/etc/systemd/system/holdfast-backup-shop.service"]["content"]

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Sources by family of addresses."""
+"""The by_family filter: sources grouped by address family."""
 
 from __future__ import annotations
 
@@ -25,16 +25,16 @@ from ansible_collections.holdfast.platform.plugins.filter.by_family import Filte
         ),
     ],
 )
-def test_by_family(sources: list[str], families: dict[str, list[str]]) -> None:
+def test_sources_are_grouped_by_address_family(sources: list[str], families: dict[str, list[str]]) -> None:
     assert by_family(sources) == families
 
 
 @pytest.mark.parametrize("source", ["db1", "", "10.0.1.0/33", "10.1", None, 5, ["10.0.1.11"]])
-def test_what_is_no_source(source: Any) -> None:
+def test_source_that_is_not_an_address_or_network_is_rejected(source: Any) -> None:
     with pytest.raises(AnsibleFilterError) as caught:
         by_family(["10.0.1.11", source])
     assert f"by_family: {source!r} is neither an address nor a network" in str(caught.value)
 
 
-def test_ansible_finds_it() -> None:
+def test_filter_is_registered() -> None:
     assert FilterModule().filters() == {"by_family": by_family}

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Elasticsearch objects as people write and export them."""
+"""The elasticsearch_objects filter accepts objects as users write them and as Elasticsearch exports them."""
 
 from __future__ import annotations
 
@@ -28,24 +28,24 @@ TEMPLATE = {"index_patterns": ["orders-*"]}
         ("component_templates", {"template": {}}, {"file": {"template": {}}}),
     ],
 )
-def test_a_file_is_a_request_body_or_an_export(kind: str, content: Any, expected: Any) -> None:
+def test_file_may_contain_a_request_body_or_an_export(kind: str, content: Any, expected: Any) -> None:
     assert elasticsearch_objects({}, kind, [{"file": "/site/file.json", "content": content}]) == expected
 
 
 @pytest.mark.parametrize(
-    "given",
+    "declared",
     [
         {"indices.recovery.max_bytes_per_sec": "50mb"},
         {"indices": {"recovery.max_bytes_per_sec": "50mb"}},
         {"persistent": {"indices": {"recovery": {"max_bytes_per_sec": "50mb"}}}, "transient": {}},
     ],
 )
-def test_cluster_settings_get_dotted_names(given: dict[str, Any]) -> None:
-    assert elasticsearch_objects(given, "settings") == {"indices.recovery.max_bytes_per_sec": "50mb"}
+def test_cluster_settings_get_dotted_names(declared: dict[str, Any]) -> None:
+    assert elasticsearch_objects(declared, "settings") == {"indices.recovery.max_bytes_per_sec": "50mb"}
 
 
 @pytest.mark.parametrize(
-    ("kind", "given", "content", "message"),
+    ("kind", "declared", "content", "message"),
     [
         ("settings", {"transient": {"a": 1}}, None, "settings.transient.a: transient settings are not supported"),
         ("settings", {"a.b": 1, "a": {"b": 2}}, None, "settings.a.b: is set twice"),
@@ -59,6 +59,8 @@ def test_cluster_settings_get_dotted_names(given: dict[str, Any]) -> None:
         ("index_templates", {}, [TEMPLATE], "file.json: no index template found"),
     ],
 )
-def test_a_mistake_is_named(kind: str, given: dict[str, Any], content: Any, message: str) -> None:
+def test_invalid_object_is_rejected_with_its_location(
+    kind: str, declared: dict[str, Any], content: Any, message: str
+) -> None:
     with pytest.raises(AnsibleFilterError, match=message):
-        elasticsearch_objects(given, kind, [{"file": "file.json", "content": content}] if content else [])
+        elasticsearch_objects(declared, kind, [{"file": "file.json", "content": content}] if content else [])

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""URLs of hosts."""
+"""The endpoints filter: URLs of hosts."""
 
 from __future__ import annotations
 
@@ -23,12 +23,12 @@ from ansible_collections.holdfast.platform.plugins.filter.endpoints import Filte
         (["FD00:0::0011"], ["https://[fd00::11]:2379"]),
     ],
 )
-def test_endpoints(addresses: list[str], urls: list[str]) -> None:
+def test_addresses_become_https_urls_in_order(addresses: list[str], urls: list[str]) -> None:
     assert endpoints([{"name": "a1", "address": address} for address in addresses], 2379) == urls
 
 
 @pytest.mark.parametrize(
-    ("host", "told"),
+    ("host", "fragment"),
     [
         ({"name": "a1"}, "{'name': 'a1'}"),
         *[
@@ -39,11 +39,11 @@ def test_endpoints(addresses: list[str], urls: list[str]) -> None:
         (None, "None"),
     ],
 )
-def test_a_host_without_an_address(host: Any, told: str) -> None:
+def test_host_without_a_valid_address_is_rejected(host: Any, fragment: str) -> None:
     with pytest.raises(AnsibleFilterError, match="has no address; expected a host with `address`") as caught:
         endpoints([{"address": "10.0.1.11"}, host], 2379)
-    assert told in str(caught.value)
+    assert fragment in str(caught.value)
 
 
-def test_ansible_finds_it() -> None:
+def test_filter_is_registered() -> None:
     assert FilterModule().filters() == {"endpoints": endpoints}

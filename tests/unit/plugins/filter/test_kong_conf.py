@@ -25,11 +25,11 @@ from ansible_collections.holdfast.platform.plugins.filter.kong_conf import kong_
         ("dns_resolver", None, ""),
     ],
 )
-def test_values(name: str, value: Any, text: str) -> None:
+def test_value_is_rendered_in_kong_conf_syntax(name: str, value: Any, text: str) -> None:
     assert kong_conf({name: value}) == f"{name} = {text}".strip()
 
 
 @pytest.mark.parametrize("settings", [{"pg": {"host": "a"}}, {"a = b\nc": 1}, {"trusted_ips": ["everybody"]}])
-def test_what_has_no_syntax_is_refused(settings: dict[str, Any]) -> None:
+def test_setting_that_kong_conf_cannot_express_is_rejected(settings: dict[str, Any]) -> None:
     with pytest.raises(AnsibleFilterError, match=next(iter(settings))):
         kong_conf(settings)

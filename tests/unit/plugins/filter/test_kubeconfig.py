@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A file that lets one person in, for a while."""
+"""The kubeconfig filter: time-limited cluster access for one user."""
 
 from __future__ import annotations
 
@@ -20,28 +20,28 @@ from ansible_collections.holdfast.platform.plugins.plugin_utils._pki import auth
 SERVERS = {"control-a1": "https://10.0.1.11:6443", "control-b1": "https://10.0.2.11:6443"}
 
 
-def made() -> str:
+def new_ca() -> str:
     key = ec.generate_private_key(ec.SECP256R1())
     return authority.key_pem(key) + authority.own_certificate(key)
 
 
-def test_the_certificate_names_the_person_and_ends() -> None:
-    old, new = made(), made()
-    told = json.loads(kubeconfig([new, old], "anna", SERVERS, ["developers", "on call"], "8h"))
-    leaf = x509.load_pem_x509_certificate(base64.b64decode(told["users"][0]["user"]["client-certificate-data"]))
+def test_client_certificate_has_the_user_groups_and_expiry() -> None:
+    old, new = new_ca(), new_ca()
+    config = json.loads(kubeconfig([new, old], "anna", SERVERS, ["developers", "on call"], "8h"))
+    leaf = x509.load_pem_x509_certificate(base64.b64decode(config["users"][0]["user"]["client-certificate-data"]))
     assert leaf.subject.rfc4514_string() == "CN=anna,O=on call,O=developers"
     assert timedelta(hours=7, minutes=59) < leaf.not_valid_after_utc - datetime.now(UTC) <= timedelta(hours=8)
     trusted = x509.load_pem_x509_certificates(
-        base64.b64decode(told["clusters"][0]["cluster"]["certificate-authority-data"])
+        base64.b64decode(config["clusters"][0]["cluster"]["certificate-authority-data"])
     )
     assert len(trusted) == 2
     leaf.verify_directly_issued_by(trusted[0])
-    assert told["current-context"] == "control-a1"
-    assert [one["cluster"]["server"] for one in told["clusters"]] == list(SERVERS.values())
+    assert config["current-context"] == "control-a1"
+    assert [entry["cluster"]["server"] for entry in config["clusters"]] == list(SERVERS.values())
 
 
 @pytest.mark.parametrize(
-    ("user", "groups", "life", "reason"),
+    ("user", "groups", "lifetime", "reason"),
     [
         ("anna", ["system:masters"], "1h", "'system:masters' is one of Kubernetes' own"),
         ("system:admin", [], "1h", "'system:admin' is one of"),
@@ -50,11 +50,13 @@ def test_the_certificate_names_the_person_and_ends() -> None:
         ("anna", [], "forever", "'forever' is not a span of time"),
     ],
 )
-def test_what_could_not_be_taken_back_is_refused(user: str, groups: list[str], life: str, reason: str) -> None:
+def test_reserved_or_empty_name_and_invalid_lifetime_are_rejected(
+    user: str, groups: list[str], lifetime: str, reason: str
+) -> None:
     with pytest.raises(AnsibleFilterError, match=reason):
-        kubeconfig([made()], user, SERVERS, groups, life)
+        kubeconfig([new_ca()], user, SERVERS, groups, lifetime)
 
 
-def test_a_site_without_a_cluster_has_no_way_in() -> None:
+def test_kubeconfig_is_refused_without_a_cluster_ca() -> None:
     with pytest.raises(AnsibleFilterError, match="run the site first"):
         kubeconfig([], "anna", SERVERS)

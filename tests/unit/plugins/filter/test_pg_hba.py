@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Cases for the lines of pg_hba.conf."""
+"""The pg_hba filter: the lines of pg_hba.conf."""
 
 from __future__ import annotations
 
@@ -34,7 +34,7 @@ def test_lines_are_aligned_and_in_order() -> None:
     ]
 
 
-def test_no_rules() -> None:
+def test_empty_rule_list_gives_no_lines() -> None:
     assert pg_hba([]) == []
 
 
@@ -59,12 +59,12 @@ def test_no_rules() -> None:
         ({"sources": ["10.0.0.1"], "database": "a\nlocal all all trust"}, "can't be written"),
     ],
 )
-def test_refused(rule: Any, problem: str) -> None:
+def test_invalid_or_insecure_rule_is_rejected(rule: Any, problem: str) -> None:
     with pytest.raises(AnsibleFilterError) as error:
         pg_hba([rule])
     assert problem in str(error.value)
 
 
-def test_not_a_list() -> None:
+def test_input_that_is_not_a_list_is_rejected() -> None:
     with pytest.raises(AnsibleFilterError, match="a list of rules is needed"):
         pg_hba("local all all trust")

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Hosts in turn over the zones."""
+"""The spread filter: hosts ordered round-robin across zones."""
 
 from __future__ import annotations
 
@@ -14,12 +14,12 @@ from ansible_collections.holdfast.platform.plugins.filter.spread import spread
 
 
 def hosts(*names: str) -> list[dict[str, Any]]:
-    """Return hosts of names such as a1: zone a, address 10.0.0.1."""
+    """Build hosts from names: a1 is in zone a and has the address 10.0.0.1."""
     return [{"name": name, "zone": name[0], "address": f"10.0.0.{name[1:]}"} for name in names]
 
 
 @pytest.mark.parametrize(
-    ("given", "first", "order"),
+    ("host_names", "first", "order"),
     [
         ([], None, []),
         (["a1"], "b", ["a1"]),
@@ -30,11 +30,11 @@ def hosts(*names: str) -> list[dict[str, Any]]:
         (["a1", "a2", "a3", "b1", "b2"], None, ["a1", "b1", "a2", "b2", "a3"]),
     ],
 )
-def test_spread(given: list[str], first: str | None, order: list[str]) -> None:
-    assert [host["name"] for host in spread(hosts(*given), first)] == order
+def test_hosts_are_ordered_round_robin_across_zones(host_names: list[str], first: str | None, order: list[str]) -> None:
+    assert [host["name"] for host in spread(hosts(*host_names), first)] == order
 
 
 @pytest.mark.parametrize("host", [{"zone": "a"}, {"address": "10.0.0.1"}, {"zone": "a", "address": "x"}, "a1"])
-def test_what_is_no_host(host: Any) -> None:
+def test_host_without_a_valid_address_or_zone_is_rejected(host: Any) -> None:
     with pytest.raises(AnsibleFilterError, match="is not a host with `address` and `zone`"):
         spread([host])

@@ -10,22 +10,22 @@ from ansible.errors import AnsibleFilterError
 
 from ansible_collections.holdfast.platform.plugins.filter.unreserved import unreserved
 
-OWN = {"port": 0, "ssl": "on", "masterauth": "hunter2"}
+RESERVED = {"port": 0, "ssl": "on", "masterauth": "hunter2"}
 
 
 @pytest.mark.parametrize("settings", [{}, {"maxclients": 100}, {"port": "0", "SSL": True}])
-def test_what_wins(settings: dict[str, Any]) -> None:
-    assert unreserved(settings, "x_settings", OWN) == settings
+def test_settings_that_do_not_conflict_with_the_role_are_returned(settings: dict[str, Any]) -> None:
+    assert unreserved(settings, "x_settings", RESERVED) == settings
 
 
-def test_what_is_refused() -> None:
+def test_overriding_reserved_settings_is_rejected() -> None:
     with pytest.raises(AnsibleFilterError) as error:
-        unreserved({"Port": 6379, "maxclients": 1, "masterauth": "mine"}, "x_settings", OWN)
+        unreserved({"Port": 6379, "maxclients": 1, "masterauth": "mine"}, "x_settings", RESERVED)
     assert str(error.value).startswith("x_settings.Port, x_settings.masterauth: the role sets this itself")
 
 
-def test_a_nested_name_is_the_dotted_one():
-    own = {"path.data": "/var/lib/search", "xpack.security.enabled": True}
-    given = {"path": {"data": "/srv", "repo": "/mnt"}, "xpack": {"security": {"enabled": False}}}
+def test_nested_spelling_of_a_reserved_dotted_name_is_rejected():
+    reserved = {"path.data": "/var/lib/search", "xpack.security.enabled": True}
+    nested = {"path": {"data": "/srv", "repo": "/mnt"}, "xpack": {"security": {"enabled": False}}}
     with pytest.raises(AnsibleFilterError, match=r"^x\.path\.data, x\.xpack\.security\.enabled: the role sets"):
-        unreserved(given, "x", own)
+        unreserved(nested, "x", reserved)

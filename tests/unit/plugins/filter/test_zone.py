@@ -19,7 +19,7 @@ ZONES = {"a": {"data": "10.0.1.0/25", "app": "10.0.1.128/25"}, "b": "10.0.2.0/24
     ("address", "name"),
     [("10.0.1.11", "a"), ("10.0.1.200", "a"), ("10.0.2.0", "b"), ("10.0.2.255", "b"), ("fd00::5", "v6")],
 )
-def test_zone(address: str, name: str) -> None:
+def test_address_maps_to_the_zone_that_contains_it(address: str, name: str) -> None:
     assert zone(address, ZONES) == name
 
 
@@ -32,6 +32,6 @@ def test_zone(address: str, name: str) -> None:
         ("10.0.1.0/24", "'10.0.1.0/24' is not an address"),
     ],
 )
-def test_no_zone(address: Any, message: str) -> None:
+def test_invalid_address_or_address_outside_all_zones_is_rejected(address: Any, message: str) -> None:
     with pytest.raises(AnsibleFilterError, match=message):
         zone(address, ZONES)
