@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A lock file for the version that a cluster runs."""
+"""The lookup of a lock file for the Consul version that a cluster runs."""
 
 from __future__ import annotations
 
@@ -16,17 +16,19 @@ from ansible_collections.holdfast.platform.plugins.lookup.consul_lock import nam
 from ansible_collections.holdfast.platform.plugins.plugin_utils._artifacts import lock, mirror
 
 
-def test_the_version_of_the_cluster_is_found_in_the_mirror(tmp_path: Path) -> None:
-    """The site has followed the manual: a newer version, and no `build`."""
-    (own,) = lock.load().chosen(["consul"])
+def test_running_cluster_version_is_found_in_the_mirror(tmp_path: Path) -> None:
+    """The site's lock file follows the manual: it has a newer version and no `build`."""
+    (shipped,) = lock.load().chosen(["consul"])
     document, site = yaml.safe_load(lock.LOCK.read_text()), tmp_path / "site.yml"
     document["artifacts"] = {"consul": {**document["artifacts"]["consul"], "version": "1.99.0"}}
     del document["artifacts"]["consul"]["build"]
     site.write_text(yaml.safe_dump(document))
     assert naming("1.99.0", site, tmp_path, tmp_path) == site
-    with pytest.raises(AnsibleError, match=f"names 1.99.0 and the mirror has no {own.version}"):
-        naming(own.version, site, tmp_path, tmp_path)
-    place = mirror.Mirror(tmp_path, "amd64", "build").place(own)
-    place.mkdir()
-    (place / mirror.RECORD).write_text(json.dumps({"archive": {"file": "consul.tar", "sha256": "0", "size": 1}}))
-    assert lock.load(naming(own.version, site, tmp_path, tmp_path)).chosen(["consul"]) == [own]
+    with pytest.raises(AnsibleError, match=f"names 1.99.0 and the mirror has no {shipped.version}"):
+        naming(shipped.version, site, tmp_path, tmp_path)
+    artifact_directory = mirror.Mirror(tmp_path, "amd64", "build").place(shipped)
+    artifact_directory.mkdir()
+    (artifact_directory / mirror.RECORD).write_text(
+        json.dumps({"archive": {"file": "consul.tar", "sha256": "0", "size": 1}})
+    )
+    assert lock.load(naming(shipped.version, site, tmp_path, tmp_path)).chosen(["consul"]) == [shipped]

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Which tokens of Consul a secret stands for, and which secrets can't be any."""
+"""The Consul tokens derived from a secret, and the secrets that cannot be used as tokens."""
 
 from __future__ import annotations
 
@@ -18,14 +18,14 @@ UUID = Policy(alphabet="uuid", rotation="dual")
 @pytest.mark.parametrize(
     ("secret", "secrets", "former"),
     [
-        pytest.param(Secret("old", "", policy=UUID), ["old"], [], id="at rest"),
+        pytest.param(Secret("old", "", policy=UUID), ["old"], [], id="no rotation"),
         pytest.param(Secret("old", "", next="new", policy=UUID), ["old", "new"], [], id="added"),
         pytest.param(Secret("new", "", previous="old", policy=UUID), ["new", "old"], [], id="switched"),
         pytest.param(Secret("new", "", retired="old", policy=UUID), ["new"], ["old"], id="retired"),
-        pytest.param(Secret("theirs", ""), ["theirs"], [], id="a person wrote it into the store"),
+        pytest.param(Secret("theirs", ""), ["theirs"], [], id="written to the secrets backend manually"),
     ],
 )
-def test_a_rotation_has_both_values(secret: Secret, secrets: list[str], former: list[str]) -> None:
+def test_token_values_follow_the_rotation_phase(secret: Secret, secrets: list[str], former: list[str]) -> None:
     found = _token("shop", {"secret": "consul/shop", "policies": "shop base", "services": ["shop"]}, secret)
     assert found == {
         "name": "shop",
@@ -38,7 +38,7 @@ def test_a_rotation_has_both_values(secret: Secret, secrets: list[str], former: 
 
 
 @pytest.mark.parametrize(
-    ("given", "policy", "said"),
+    ("declaration", "policy", "message"),
     [
         ({}, UUID, "consul_tokens.shop.secret: has to name a secret"),
         (None, UUID, "consul_tokens.shop.secret: has to name a secret"),
@@ -51,6 +51,6 @@ def test_a_rotation_has_both_values(secret: Secret, secrets: list[str], former: 
         ({"secret": "consul/shop"}, Policy(alphabet="uuid", rotation="alternate"), "and `rotation: dual`"),
     ],
 )
-def test_what_is_no_token(given: Any, policy: Policy, said: str) -> None:
-    with pytest.raises(SecretsError, match=said):
-        _token("shop", given, Secret(_path("shop", given), "", policy=policy))
+def test_invalid_token_declaration_or_secret_policy_is_rejected(declaration: Any, policy: Policy, message: str) -> None:
+    with pytest.raises(SecretsError, match=message):
+        _token("shop", declaration, Secret(_path("shop", declaration), "", policy=policy))

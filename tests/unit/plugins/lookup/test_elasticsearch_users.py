@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Whose old password this run waits for."""
+"""The old passwords that this run waits to drain."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.model i
 POLICY = Policy(rotation="alternate")
 
 
-def test_only_what_this_run_is_about_to_drain_is_waited_for() -> None:
+def test_run_waits_only_for_the_secrets_it_is_about_to_drain() -> None:
     journal = Journal(
         id="x", phase="switched", began="", before="", controller=controller.name(), until="", token=1,
         switched="2026-11-21T10:00:00+00:00",

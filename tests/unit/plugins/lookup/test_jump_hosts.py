@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The lookup of jump hosts in a play of one host: what the inventory says, and what this controller does."""
+"""The jump_hosts lookup in a single-host play: jump hosts of the inventory, and those that this controller uses."""
 
 from __future__ import annotations
 
@@ -21,26 +21,28 @@ LOOKUPS = "{{ [lookup('holdfast.platform.jump_hosts'), lookup('holdfast.platform
 
 
 @pytest.mark.parametrize(
-    ("arguments", "options", "found"),
+    ("arguments", "options", "expected"),
     [
         ({}, [], [[], []]),
         ({"ansible_ssh_common_args": "-J ada@{{ hostvars.gate.address }}"}, [], [["gate"], ["gate"]]),
-        pytest.param({}, ["--ssh-common-args=-oProxyJump=gate"], [[], ["gate"]], id="this run alone"),
+        pytest.param({}, ["--ssh-common-args=-oProxyJump=gate"], [[], ["gate"]], id="command line only"),
     ],
 )
-def test_jump_hosts(tmp_path: Path, arguments: dict[str, str], options: list[str], found: list[list[str]]) -> None:
+def test_jump_hosts_come_from_the_inventory_or_the_command_line(
+    tmp_path: Path, arguments: dict[str, str], options: list[str], expected: list[list[str]]
+) -> None:
     hosts = {"gate": {"address": "10.0.1.5"}, "db1": {"address": "10.0.1.11"}, "db2": {"address": "10.0.2.11"}}
-    everybody = {"ansible_connection": "local", "zone": "a"}
-    there = {name: {**own, **everybody} for name, own in hosts.items()}
-    there["db1"].update(arguments)
+    common_variables = {"ansible_connection": "local", "zone": "a"}
+    host_variables = {name: {**variables, **common_variables} for name, variables in hosts.items()}
+    host_variables["db1"].update(arguments)
     plan = {"hosts": {"left-out": {"address": "10.0.3.11", "zone": "a", "pool": "x"}}, "groups": {}}
     inventory = {
-        "all": {"hosts": there, "vars": {"site_zones": {"a": "10.0.0.0/16"}}},
+        "all": {"hosts": host_variables, "vars": {"site_zones": {"a": "10.0.0.0/16"}}},
         "site_plan": {"vars": {"site_plan": plan}},
     }
     (tmp_path / "hosts.yml").write_text(yaml.safe_dump(inventory), encoding="utf-8")
     ad_hoc = ["-m", "ansible.builtin.debug", "-a", json.dumps({"msg": LOOKUPS})]
-    done = subprocess.run(
+    result = subprocess.run(
         [Path(sys.executable).parent / "ansible", "-i", tmp_path / "hosts.yml", "gate", *options, *ad_hoc],
         env=os.environ | {"ANSIBLE_CONFIG": str(ROOT / "ansible.cfg"), "ANSIBLE_STDOUT_CALLBACK": "default"},
         cwd=ROOT,
@@ -48,4 +50,4 @@ def test_jump_hosts(tmp_path: Path, arguments: dict[str, str], options: list[str
         text=True,
         check=False,
     )
-    assert json.dumps(found) in done.stdout.replace('\\"', '"'), done.stdout + done.stderr
+    assert json.dumps(expected) in result.stdout.replace('\\"', '"'), result.stdout + result.stderr

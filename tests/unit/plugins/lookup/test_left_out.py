@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A job that has a part of the site's hosts knows the others as a run with all of them does."""
+"""A job whose inventory has only some of the site's hosts sees the omitted hosts as a full run does."""
 
 from __future__ import annotations
 
@@ -46,46 +46,46 @@ pools:
     "roles/shop/tasks/main.yml": "[]",
     "roles/shop/tasks/verify.yml": "[]",
 }
-ASKED = (
+LOOKUPS = (
     "{{ [lookup('holdfast.platform.of_hosts', 'db1', 'db2', 'db3', 'door1', variable='rack'), "
     "lookup('holdfast.platform.jump_hosts')] }}"
 )
 
 
-def run(program: str, *arguments: str | Path, roles: Path = ROOT / "none") -> subprocess.CompletedProcess[str]:
+def run(command: str, *arguments: str | Path, roles: Path = ROOT / "none") -> subprocess.CompletedProcess[str]:
     environment = os.environ | {"ANSIBLE_CONFIG": str(ROOT / "ansible.cfg"), "ANSIBLE_ROLES_PATH": str(roles)}
-    argv = [Path(sys.executable).parent / program, *arguments]
+    argv = [Path(sys.executable).parent / command, *arguments]
     return subprocess.run(argv, env=environment, cwd=ROOT, capture_output=True, text=True, check=False)
 
 
 @pytest.fixture(scope="module")
 def site(tmp_path_factory: pytest.TempPathFactory) -> Path:
-    """The site's directory; `job/hosts` there has door1 alone."""
+    """The site directory. Its inventory `job/hosts` contains only door1."""
     directory = tmp_path_factory.mktemp("site")
     for name, text in {**FILES, "job/hosts": ""}.items():
         (directory / name).parent.mkdir(parents=True, exist_ok=True)
         (directory / name).write_text(text, encoding="utf-8")
-    listed = good(run("ansible-inventory", "-i", directory / "site.yml", "--list", "--export"))
-    handed_out(listed, ["door1"], directory / "job/hosts")
+    listing = good(run("ansible-inventory", "-i", directory / "site.yml", "--list", "--export"))
+    handed_out(listing, ["door1"], directory / "job/hosts")
     return directory
 
 
-def ask(inventory: Path, roles: Path) -> subprocess.CompletedProcess[str]:
-    return run("ansible", "-i", inventory, "door1", "-m", "debug", "-a", json.dumps({"msg": ASKED}), roles=roles)
+def run_lookups(inventory: Path, roles: Path) -> subprocess.CompletedProcess[str]:
+    return run("ansible", "-i", inventory, "door1", "-m", "debug", "-a", json.dumps({"msg": LOOKUPS}), roles=roles)
 
 
 @pytest.mark.parametrize("inventory", ["site.yml", "job/hosts"])
-def test_their_variables_count(site: Path, inventory: str) -> None:
-    said = good(ask(site / inventory, site / "roles"))
-    assert json.loads(said.partition("=>")[2])["msg"] == [{"db1": "a of db1", "db2": "own", "db3": "file"}, ["door1"]]
+def test_lookups_see_the_variables_of_omitted_hosts(site: Path, inventory: str) -> None:
+    output = good(run_lookups(site / inventory, site / "roles"))
+    assert json.loads(output.partition("=>")[2])["msg"] == [{"db1": "a of db1", "db2": "own", "db3": "file"}, ["door1"]]
 
 
-def test_a_job_that_does_not_know_a_service_of_the_site_is_refused(site: Path) -> None:
-    done = ask(site / "job/hosts", ROOT / "none")
-    assert done.returncode != 0
-    assert re.search(f"shop.*not found in this run.*roles_path = {site}/roles", done.stdout)
+def test_job_without_the_role_of_a_site_service_is_refused(site: Path) -> None:
+    result = run_lookups(site / "job/hosts", ROOT / "none")
+    assert result.returncode != 0
+    assert re.search(f"shop.*not found in this run.*roles_path = {site}/roles", result.stdout)
 
 
-def test_clients_of_their_services_are_set_up(site: Path) -> None:
-    listed = run("ansible-playbook", "-i", site / "job/hosts", "playbooks/site.yml", "--list-hosts")
-    assert "TAGS: [collector]" in good(listed)
+def test_collector_play_is_included_when_the_logs_hosts_are_omitted(site: Path) -> None:
+    listing = run("ansible-playbook", "-i", site / "job/hosts", "playbooks/site.yml", "--list-hosts")
+    assert "TAGS: [collector]" in good(listing)

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The lookups of the lock file in a play: versions and references, of the collection's file or a site's own."""
+"""The lock file lookups in a play: versions and image references from the collection's or a site's lock file."""
 
 from __future__ import annotations
 
@@ -27,7 +27,7 @@ artifacts:
 
 
 @pytest.mark.parametrize(
-    ("own", "asked", "told"),
+    ("use_site_lock", "expression", "expected"),
     [
         (False, "lookup('holdfast.platform.image', 'pause', 'etcd').split(':') | first", "registry.k8s.io/pause"),
         (False, "lookup('holdfast.platform.image', 'paus')", "there is no such image; did you mean 'pause'?"),
@@ -39,16 +39,18 @@ artifacts:
         ),
     ],
 )
-def test_the_lock_file_is_looked_up(tmp_path: Path, own: bool, asked: str, told: str) -> None:
+def test_image_and_artifact_lookups_read_the_lock_file(
+    tmp_path: Path, use_site_lock: bool, expression: str, expected: str
+) -> None:
     lock = tmp_path / "own.lock.yml"
     lock.write_text(LOCK, encoding="utf-8")
     hosts = tmp_path / "hosts.yml"
     hosts.write_text("all: {hosts: {localhost: {ansible_connection: local}}}\n", encoding="utf-8")
     arguments = [
-        *("localhost", "-m", "ansible.builtin.debug", "-a", f'msg="{{{{ {asked} }}}}"'),
-        *(["-e", json.dumps({"mirror_lock": str(lock)})] if own else []),
+        *("localhost", "-m", "ansible.builtin.debug", "-a", f'msg="{{{{ {expression} }}}}"'),
+        *(["-e", json.dumps({"mirror_lock": str(lock)})] if use_site_lock else []),
     ]
-    done = subprocess.run(
+    result = subprocess.run(
         [Path(sys.executable).with_name("ansible"), *arguments],
         cwd=ROOT,
         env={**os.environ, "ANSIBLE_LOAD_CALLBACK_PLUGINS": "false", "ANSIBLE_INVENTORY": str(hosts)},
@@ -56,4 +58,4 @@ def test_the_lock_file_is_looked_up(tmp_path: Path, own: bool, asked: str, told:
         text=True,
         check=False,
     )
-    assert told in done.stdout + done.stderr
+    assert expected in result.stdout + result.stderr

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What an application may do in Redis unless its site says otherwise."""
+"""The default Redis ACL commands of an application user, and how a site overrides them."""
 
 from __future__ import annotations
 
@@ -14,12 +14,14 @@ from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.model i
 
 
 @pytest.mark.parametrize(
-    ("given", "commands"),
+    ("declaration", "commands"),
     [
-        pytest.param({"keys": ["shop:*"]}, [*COMMANDS, *SHARED], id="among others"),
-        pytest.param({"keys": ["*"]}, [*COMMANDS], id="alone"),
-        pytest.param({"keys": ["shop:*"], "commands": ["+@read"]}, ["+@read"], id="as the site says"),
+        pytest.param({"keys": ["shop:*"]}, [*COMMANDS, *SHARED], id="key prefix"),
+        pytest.param({"keys": ["*"]}, [*COMMANDS], id="all keys"),
+        pytest.param({"keys": ["shop:*"], "commands": ["+@read"]}, ["+@read"], id="explicit commands"),
     ],
 )
-def test_what_concerns_others_is_for_who_has_all_keys(given: dict[str, Any], commands: list[str]) -> None:
-    assert _user("shop", {"secret": "redis/shop", **given}, lambda _: Secret("x", ""))["commands"] == commands
+def test_default_acl_denies_global_commands_unless_user_has_all_keys(
+    declaration: dict[str, Any], commands: list[str]
+) -> None:
+    assert _user("shop", {"secret": "redis/shop", **declaration}, lambda _: Secret("x", ""))["commands"] == commands

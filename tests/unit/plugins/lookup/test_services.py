@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The lookups of the catalogue in a play of one host, with an ordinary inventory: names, clients, guarded packages."""
+"""The catalog lookups in a single-host play with an ordinary inventory: names, clients, guarded packages."""
 
 from __future__ import annotations
 
@@ -29,7 +29,7 @@ HOSTS = {
 }
 APP = {"app1": {"address": "10.0.1.101", "zone": "a", "ansible_connection": "local"}}
 ETCD: dict[str, Any] = {"etcd": {"hosts": HOSTS}}
-BOTH = ETCD | {"postgresql": {"hosts": HOSTS}, "app": {"hosts": APP}}
+ETCD_AND_POSTGRESQL = ETCD | {"postgresql": {"hosts": HOSTS}, "app": {"hosts": APP}}
 TEMPLATES = {
     "names": "{{ lookup('holdfast.platform.names') }}",
     "one": "{{ query('holdfast.platform.names') | length }}",
@@ -45,7 +45,7 @@ SECRETS = {
     "rotating": "{{ lookup('holdfast.platform.rotating', 'postgresql', 'added') }}",
     "turns": "{{ lookup('holdfast.platform.guard', 'kong', lock=false).keys() | sort }}",
 }
-WRONG = {
+INVALID_LOOKUPS = {
     "a term": "{{ lookup('holdfast.platform.names', 'etcd') }}",
     "two terms": "{{ lookup('holdfast.platform.clients', 'etcd', 'base') }}",
     "no term": "{{ lookup('holdfast.platform.clients') }}",
@@ -62,18 +62,18 @@ WRONG = {
 }
 
 
-def secrets(directory: Path) -> None:
-    """Write the secrets that the catalogue's clients have, as a run would."""
+def write_secrets(directory: Path) -> None:
+    """Write the secrets of the catalog's clients, as a run would."""
     loader = DataLoader()
     loader.set_vault_secrets([("default", VaultSecret(b"sesame"))])
-    with VaultFiles(directory / "secrets", Passwords(loader)).transaction("postgresql") as held:
-        held["etcd"] = Secret(current="right", created="2026-11-21T09:00:00Z")
+    with VaultFiles(directory / "secrets", Passwords(loader)).transaction("postgresql") as stored:
+        stored["etcd"] = Secret(current="right", created="2026-11-21T09:00:00Z")
     (directory / "password").write_text("sesame\n", encoding="utf-8")
 
 
 def play(directory: Path, groups: dict[str, Any], limit: str, templates: dict[str, str]) -> dict[str, Any]:
-    """Evaluate the templates on one host alone. Return the values, an error as its message."""
-    inventory, book = directory / "hosts.yml", directory / "play.yml"
+    """Evaluate the templates on one host. Return each value, or the error message if the template fails."""
+    inventory, playbook = directory / "hosts.yml", directory / "play.yml"
     settings = {
         "secrets_vault_password_file": str(directory / "password"),
         "entry": {"user": "x", "database": "d"},
@@ -83,14 +83,14 @@ def play(directory: Path, groups: dict[str, Any], limit: str, templates: dict[st
         {"name": name, "ansible.builtin.debug": {"msg": template}, "ignore_errors": True}
         for name, template in templates.items()
     ]
-    book.write_text(json.dumps([{"hosts": "all", "gather_facts": False, "tasks": tasks}]), encoding="utf-8")
+    playbook.write_text(json.dumps([{"hosts": "all", "gather_facts": False, "tasks": tasks}]), encoding="utf-8")
     environment = {
         "ANSIBLE_CONFIG": str(ROOT / "ansible.cfg"),
         "ANSIBLE_STDOUT_CALLBACK": "default",
         "ANSIBLE_CALLBACK_RESULT_FORMAT": "json",
     }
     result = subprocess.run(
-        [Path(sys.executable).parent / "ansible-playbook", "-i", inventory, "--limit", limit, book],
+        [Path(sys.executable).parent / "ansible-playbook", "-i", inventory, "--limit", limit, playbook],
         env=os.environ | environment,
         cwd=ROOT,
         capture_output=True,
@@ -114,9 +114,9 @@ CLIENT = {
 
 
 @pytest.mark.ansible
-def test_a_member_of_both(tmp_path: Path) -> None:
-    secrets(tmp_path)
-    values = play(tmp_path, BOTH, "db2", TEMPLATES | SECRETS | WRONG)
+def test_lookup_results_and_errors_on_an_etcd_and_postgresql_member(tmp_path: Path) -> None:
+    write_secrets(tmp_path)
+    values = play(tmp_path, ETCD_AND_POSTGRESQL, "db2", TEMPLATES | SECRETS | INVALID_LOOKUPS)
     assert {name: values[name] for name in TEMPLATES | SECRETS} == {
         "names": MEMBERS,
         "one": 1,
@@ -164,7 +164,7 @@ def test_a_member_of_both(tmp_path: Path) -> None:
 
 
 @pytest.mark.ansible
-def test_an_empty_group_is_no_client(tmp_path: Path) -> None:
+def test_service_with_an_empty_group_is_omitted_from_lookups(tmp_path: Path) -> None:
     values = play(tmp_path, ETCD | {"postgresql": {"hosts": {}}}, "db1", TEMPLATES)
     assert values == {
         "names": [],
@@ -179,17 +179,17 @@ def test_an_empty_group_is_no_client(tmp_path: Path) -> None:
 
 
 @pytest.mark.ansible
-def test_a_host_without_these_services_and_a_site_without_secrets(tmp_path: Path) -> None:
+def test_lookups_on_a_non_member_host_in_a_site_without_secrets(tmp_path: Path) -> None:
     (tmp_path / "password").write_text("sesame\n", encoding="utf-8")
-    values = play(tmp_path, BOTH, "app1", TEMPLATES)
+    values = play(tmp_path, ETCD_AND_POSTGRESQL, "app1", TEMPLATES)
     assert (values["names"], values["guarded"]) == (MEMBERS, [])
     assert "postgresql/etcd: is not in " in values["clients"]
 
 
-def test_an_account_that_is_its_own_role_or_not() -> None:
+def test_own_flag_of_a_postgresql_role_accepts_boolean_strings() -> None:
     secret = Secret(current="right", created="2026-11-21T09:00:00Z", policy=Policy(rotation="alternate"))
-    made = {
+    expanded = {
         own: postgresql_roles._expanded({"x": {"secret": "a/b", "own": own}}, lambda _: secret)
         for own in (False, "no", True, "yes")
     }
-    assert made[False] == made["no"] != made[True] == made["yes"]
+    assert expanded[False] == expanded["no"] != expanded[True] == expanded["yes"]

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A silence names what the site has."""
+"""The labels of a silence must name hosts, zones and services that exist in the site."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ LOOKUP = "{{{{ lookup('holdfast.platform.silence_labels', {}) }}}}"
 SITE = site("etcd", "postgresql", "prometheus")
 
 
-def test_unknown_values_are_refused(tmp_path: Path) -> None:
+def test_unknown_label_values_are_rejected_unless_check_is_disabled(tmp_path: Path) -> None:
     cases = {
         "several": "{'host': 'db1, db2', 'zone': '', 'service': 'postgresql'}",
         "unknown": "{'host': 'db1,db9', 'zone': 'x', 'service': 'postgres'}",
@@ -30,7 +30,7 @@ def test_unknown_values_are_refused(tmp_path: Path) -> None:
         assert message in found["unknown"]
 
 
-def test_own_jobs_can_be_silenced(tmp_path: Path) -> None:
-    shows = {"own": LOOKUP.format("{'service': 'switch'}")}
-    found = shown(tmp_path, "alertmanager", SITE, shows, prometheus_extra_jobs=[{"job_name": "switch"}])
+def test_extra_prometheus_jobs_can_be_silenced(tmp_path: Path) -> None:
+    templates = {"own": LOOKUP.format("{'service': 'switch'}")}
+    found = shown(tmp_path, "alertmanager", SITE, templates, prometheus_extra_jobs=[{"job_name": "switch"}])
     assert found["own"] == {"service": ["switch"]}

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The lookups of the site model in a play of one host: from a site file and from an ordinary inventory."""
+"""The site model lookups in a single-host play, with a site file and with an ordinary inventory."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ pytestmark = pytest.mark.ansible
 ROOT = Path(__file__).parents[4]
 Play = Callable[[str, dict[str, str]], dict[str, Any]]
 
-PLANNED = """
+SITE_FILE = """
 plugin: holdfast.platform.site
 name: north
 domain: north.example.org
@@ -39,7 +39,7 @@ pools:
 ports: {etcd: {client: 10001}}
 """
 
-BY_HAND = """
+ORDINARY_INVENTORY = """
 all:
   vars: {site_domain: north.example.org, site_admin: [192.0.2.0/24], site_ports: {etcd: {client: 10001}}}
   children:
@@ -53,7 +53,7 @@ all:
 
 @pytest.fixture
 def play(tmp_path: Path) -> Play:
-    """Evaluate templates, {name: template}, on db2 alone. Return the values, an error as its message."""
+    """Evaluate templates, {name: template}, on db2 only. Return each value, or the error message if it fails."""
 
     def run(inventory: str, templates: dict[str, str]) -> dict[str, Any]:
         source = tmp_path / ("site.yml" if "plugin:" in inventory else "hosts.yml")
@@ -62,15 +62,15 @@ def play(tmp_path: Path) -> Play:
             {"name": name, "ansible.builtin.debug": {"msg": template}, "ignore_errors": True}
             for name, template in templates.items()
         ]
-        book = tmp_path / "play.yml"
-        book.write_text(json.dumps([{"hosts": "all", "gather_facts": False, "tasks": tasks}]), encoding="utf-8")
+        playbook = tmp_path / "play.yml"
+        playbook.write_text(json.dumps([{"hosts": "all", "gather_facts": False, "tasks": tasks}]), encoding="utf-8")
         environment = {
             "ANSIBLE_CONFIG": str(ROOT / "ansible.cfg"),
             "ANSIBLE_STDOUT_CALLBACK": "default",
             "ANSIBLE_CALLBACK_RESULT_FORMAT": "json",
         }
         result = subprocess.run(
-            [Path(sys.executable).parent / "ansible-playbook", "-i", source, "--limit", "db2", book],
+            [Path(sys.executable).parent / "ansible-playbook", "-i", source, "--limit", "db2", playbook],
             env=os.environ | environment,
             cwd=ROOT,
             capture_output=True,
@@ -93,8 +93,10 @@ ETCD = [
 MEMBERS = ["10.0.1.11", "10.0.2.11", "10.0.3.11"]
 
 
-@pytest.mark.parametrize("inventory", [pytest.param(PLANNED, id="site file"), pytest.param(BY_HAND, id="by hand")])
-def test_lookups(play: Play, inventory: str) -> None:
+@pytest.mark.parametrize(
+    "inventory", [pytest.param(SITE_FILE, id="site file"), pytest.param(ORDINARY_INVENTORY, id="ordinary inventory")]
+)
+def test_port_hosts_flows_and_sources_lookup_results_and_errors(play: Play, inventory: str) -> None:
     values = play(
         inventory,
         {
@@ -130,36 +132,38 @@ def test_lookups(play: Play, inventory: str) -> None:
     assert "takes no terms" in values["a term"]
 
 
-def test_who_is_in_the_site(tmp_path: Path) -> None:
-    """AWX imports an inventory and leaves disabled hosts and other slices out; other inventories bring their hosts."""
+def test_site_includes_omitted_hosts_and_excludes_other_inventories(tmp_path: Path) -> None:
+    """AWX imports an inventory and omits disabled hosts and other job slices. Other inventories add their own hosts."""
     site, job = tmp_path / "site", tmp_path / "job"
     site.mkdir()
     job.mkdir()
-    (site / "site.yml").write_text(PLANNED, encoding="utf-8")
-    program = Path(sys.executable).parent
+    (site / "site.yml").write_text(SITE_FILE, encoding="utf-8")
+    bin_directory = Path(sys.executable).parent
     environment = os.environ | {"ANSIBLE_CONFIG": str(ROOT / "ansible.cfg"), "ANSIBLE_STDOUT_CALLBACK": "default"}
 
     def run(*argv: str | Path) -> str:
-        done = subprocess.run(argv, env=environment, cwd=ROOT, capture_output=True, text=True, check=False)
-        assert done.returncode == 0, done.stdout + done.stderr
-        return done.stdout
+        process = subprocess.run(argv, env=environment, cwd=ROOT, capture_output=True, text=True, check=False)
+        assert process.returncode == 0, process.stdout + process.stderr
+        return process.stdout
 
-    listed = run(program / "ansible-inventory", "-i", site, "--list", "--export")
-    script = handed_out(listed, ["db1", "db2"], job / "hosts")
-    asked = {
+    listing = run(bin_directory / "ansible-inventory", "-i", site, "--list", "--export")
+    script = handed_out(listing, ["db1", "db2"], job / "hosts")
+    lookups = {
         "site": "{{ lookup('holdfast.platform.hosts', 'site') }}",
         "etcd": "{{ lookup('holdfast.platform.hosts', 'etcd') }}",
         "pool": "{{ lookup('holdfast.platform.hosts', 'pool_data') }}",
         "sources": "{{ lookup('holdfast.platform.sources', 'etcd', 'peer') }}",
     }
-    wanted = {"site": ETCD, "etcd": ETCD, "pool": ETCD, "sources": MEMBERS}
+    expected = {"site": ETCD, "etcd": ETCD, "pool": ETCD, "sources": MEMBERS}
     steps = [
         {"ansible.builtin.add_host": {"name": "made-here", "groups": "made"}},
-        {"ansible.builtin.assert": {"that": [f"asked.{name} == wanted.{name}" for name in asked]}},
+        {"ansible.builtin.assert": {"that": [f"asked.{name} == wanted.{name}" for name in lookups]}},
     ]
-    play = {"hosts": "db1", "gather_facts": False, "vars": {"asked": asked, "wanted": wanted}, "tasks": steps}
+    play = {"hosts": "db1", "gather_facts": False, "vars": {"asked": lookups, "wanted": expected}, "tasks": steps}
     (tmp_path / "play.yml").write_text(json.dumps([play]), encoding="utf-8")
     others = tmp_path / "others.ini"
     others.write_text("localhost\nbastion ansible_host=bastion.example.org\n", encoding="utf-8")
     for inventory in (site, script):
-        run(program / "ansible-playbook", "-i", inventory, "-i", others, "-i", "elsewhere,", tmp_path / "play.yml")
+        run(
+            bin_directory / "ansible-playbook", "-i", inventory, "-i", others, "-i", "elsewhere,", tmp_path / "play.yml"
+        )

@@ -6,7 +6,7 @@ from __future__ import annotations
 from ansible_collections.holdfast.platform.plugins.plugin_utils._runs.columns import aligned
 
 
-def test_columns_stand_below_each_other_and_lines_end_where_their_texts_do() -> None:
+def test_columns_are_aligned_without_trailing_whitespace() -> None:
     assert aligned([("name", "age", "why"), ("a", "10 d", ""), ("long one", "", "x")]) == [
         "name      age   why",
         "a         10 d",

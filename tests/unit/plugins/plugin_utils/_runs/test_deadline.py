@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A dead host is given up on, and a slow one is not."""
+"""A call to a dead host times out, and a call to a slow host does not."""
 
 from __future__ import annotations
 

@@ -21,7 +21,7 @@ FORK = multiprocessing.get_context("fork")
 pytestmark = pytest.mark.filterwarnings("ignore:This process:DeprecationWarning")  # xdist has threads
 
 
-def content(number: int, **more: Any) -> dict[str, Any]:
+def content(number: int, **extra: Any) -> dict[str, Any]:
     return {
         "time": f"2026-11-21T10:00:{number:02}.000+00:00",
         "id": f"op{number}",
@@ -29,12 +29,12 @@ def content(number: int, **more: Any) -> dict[str, Any]:
         "service": "postgresql",
         "outcome": "succeeded",
         "who": "ops@laptop",
-        **more,
+        **extra,
     }
 
 
 def chain(length: int = 5) -> list[str]:
-    """The lines of a chain that is well."""
+    """Return the lines of a valid hash chain."""
     records: list[dict[str, Any]] = []
     for number in range(1, length + 1):
         records.append(evidence.seal(content(number), records[-1] if records else None))
@@ -46,8 +46,8 @@ def altered(lines: list[str], line: int, **values: Any) -> list[str]:
     return [*lines[: line - 1], json.dumps(record), *lines[line:]]
 
 
-def rewritten(lines: list[str], line: int) -> list[str]:
-    """What a forger does: one record changed and all hashes after it computed anew."""
+def forged(lines: list[str], line: int) -> list[str]:
+    """Forge the log: change the records from this line on and recompute their hashes."""
     records: list[dict[str, Any]] = [json.loads(text) for text in lines[: line - 1]]
     for text in lines[line - 1 :]:
         old = {key: value for key, value in json.loads(text).items() if key not in ("sequence", "previous", "hash")}
@@ -62,56 +62,61 @@ HEADS = [[json.loads(line)["sequence"], json.loads(line)["hash"]] for line in LI
 @pytest.mark.parametrize(
     ("lines", "witnessed", "faults"),
     [
-        pytest.param([], {}, [], id="nothing yet"),
-        pytest.param(LINES, {}, [], id="well"),
-        pytest.param(LINES, {"a1": HEADS, "b1": HEADS[:2]}, [], id="well and witnessed"),
+        pytest.param([], {}, [], id="empty log"),
+        pytest.param(LINES, {}, [], id="valid"),
+        pytest.param(LINES, {"a1": HEADS, "b1": HEADS[:2]}, [], id="valid and witnessed"),
         pytest.param(
             altered(LINES, 3, who="nobody"),
             {},
             ["line 3: record 3 (backup postgresql succeeded) was changed"],
-            id="changed",
+            id="record modified",
         ),
-        pytest.param([*LINES[:2], *LINES[3:]], {}, ["line 3: record 4", "removed"], id="removed"),
-        pytest.param(LINES[1:], {}, ["line 1: record 2", "removed"], id="the first one removed"),
+        pytest.param([*LINES[:2], *LINES[3:]], {}, ["line 3: record 4", "removed"], id="record removed"),
+        pytest.param(LINES[1:], {}, ["line 1: record 2", "removed"], id="first record removed"),
         pytest.param(
-            [LINES[0], LINES[2], LINES[1], *LINES[3:]], {}, ["line 2: record 3", "line 3: record 2"], id="re-ordered"
+            [LINES[0], LINES[2], LINES[1], *LINES[3:]],
+            {},
+            ["line 2: record 3", "line 3: record 2"],
+            id="records reordered",
         ),
-        pytest.param([*LINES[:3], LINES[1], *LINES[3:]], {}, ["line 4: record 2", "inserted"], id="inserted"),
+        pytest.param([*LINES[:3], LINES[1], *LINES[3:]], {}, ["line 4: record 2", "inserted"], id="record inserted"),
         pytest.param(
-            [*LINES[:2], rewritten(LINES, 3)[2], *LINES[3:]],
+            [*LINES[:2], forged(LINES, 3)[2], *LINES[3:]],
             {},
             ["line 4: record 4", "came afterwards"],
-            id="one written anew",
+            id="one record forged",
         ),
-        pytest.param([*LINES[:2], "{]", *LINES[3:]], {}, ["line 3: is no record"], id="no record"),
-        pytest.param([*LINES[:2], "[1]", *LINES[3:]], {}, ["line 3: is no record: is no JSON object"], id="a list"),
+        pytest.param([*LINES[:2], "{]", *LINES[3:]], {}, ["line 3: is no record"], id="invalid JSON"),
+        pytest.param([*LINES[:2], "[1]", *LINES[3:]], {}, ["line 3: is no record: is no JSON object"], id="JSON list"),
         pytest.param(altered(LINES, 2, sequence="2"), {}, ["line 2: is no record: sequence"], id="wrong type"),
         pytest.param(
-            LINES[:3], {"a1": HEADS}, ["record 4 is missing; it was witnessed by a1", "record 5"], id="its end cut off"
+            LINES[:3], {"a1": HEADS}, ["record 4 is missing; it was witnessed by a1", "record 5"], id="log truncated"
         ),
-        pytest.param(rewritten(LINES, 4), {}, [], id="written anew, without witnesses"),
+        pytest.param(forged(LINES, 4), {}, [], id="chain forged, without witnesses"),
         pytest.param(
-            rewritten(LINES, 4),
+            forged(LINES, 4),
             {"a1": HEADS, "b1": HEADS[:1]},
             ["line 4: record 4 is another one than a1 witnessed", "line 5"],
-            id="written anew, with a witness",
+            id="chain forged, with a witness",
         ),
     ],
 )
-def test_what_is_wrong_is_found_and_named(lines: list[str], witnessed: Mapping[str, Any], faults: list[str]) -> None:
+def test_check_detects_and_locates_audit_log_tampering(
+    lines: list[str], witnessed: Mapping[str, Any], faults: list[str]
+) -> None:
     found = "\n".join(map(str, evidence.check(lines, witnessed)))
     assert bool(found) == bool(faults), found
     assert all(fault in found for fault in faults), found
 
 
-def test_the_head_of_a_chain_names_it() -> None:
+def test_chain_id_is_the_hash_prefix_of_the_first_record() -> None:
     records = evidence.readable(LINES)
     assert evidence.chain_of(records) == records[0]["hash"][:16]
     assert evidence.chain_of([]) == ""
 
 
 @pytest.mark.parametrize(
-    ("given", "kept"),
+    ("raw", "stored"),
     [
         (1.5, 1.5),
         (10, 10),
@@ -124,12 +129,12 @@ def test_the_head_of_a_chain_names_it() -> None:
         ("x" * 201, "x" * 199 + "…"),
     ],
 )
-def test_figures_are_numbers_and_short_texts(given: Any, kept: Any) -> None:
-    assert evidence.figures({"figure": given, "unknown": None}) == {"figure": kept}
+def test_statistics_are_stored_as_numbers_booleans_or_short_strings(raw: Any, stored: Any) -> None:
+    assert evidence.figures({"figure": raw, "unknown": None}) == {"figure": stored}
 
 
 @pytest.mark.parametrize(
-    ("value", "hidden"),
+    ("value", "redacted"),
     [
         ("dsn password=s3cret-value!", "dsn password=********"),
         ({"data-a1": ["key AAAABBBBCCCC here"]}, {"data-a1": ["key ******** here"]}),
@@ -137,17 +142,17 @@ def test_figures_are_numbers_and_short_texts(given: Any, kept: Any) -> None:
         (12, 12),
     ],
 )
-def test_secrets_are_concealed(value: Any, hidden: Any) -> None:
-    assert evidence.conceal(value, ["s3cret-value!", "-----BEGIN-----\nAAAABBBBCCCC\n", "short"]) == hidden
+def test_secrets_are_redacted(value: Any, redacted: Any) -> None:
+    assert evidence.conceal(value, ["s3cret-value!", "-----BEGIN-----\nAAAABBBBCCCC\n", "short"]) == redacted
 
 
-def test_what_ansible_knows_as_a_secret_is_concealed() -> None:
+def test_secrets_registered_with_ansible_are_redacted() -> None:
     secrets = pytest.importorskip("ansible.module_utils.secrets", reason="ansible-core 2.22 has it first")
     secrets.register_secret("a-password-of-a-user")
     assert evidence.conceal({"a1": "refused: a-password-of-a-user"}, []) == {"a1": "refused: ********"}
 
 
-def test_the_reason_of_several_hosts_stands_once() -> None:
+def test_failure_reason_groups_hosts_and_is_truncated() -> None:
     assert evidence.reason({"b1": "disk\nis full", "a1": "disk is full", "c1": "no"}) == "a1, b1: disk is full; c1: no"
     assert len(evidence.reason({"a1": "x" * 600})) == evidence.TEXT
 
@@ -164,11 +169,11 @@ def test_the_reason_of_several_hosts_stands_once() -> None:
         ),
     ],
 )
-def test_the_job_of_a_pipeline(environment: dict[str, str], job: str) -> None:
+def test_ci_job_url_is_read_from_the_environment(environment: dict[str, str], job: str) -> None:
     assert evidence.job(environment) == job
 
 
-def test_seconds_count_from_the_start_of_the_same_operation() -> None:
+def test_duration_is_measured_from_the_start_of_the_same_operation() -> None:
     records = [content(1, outcome="started"), content(3, id="op1", outcome="failed"), content(4, outcome="started")]
     now = datetime(2026, 11, 21, 10, 0, 11, 500_000, tzinfo=UTC)
     assert evidence.seconds_since(records, "op1", now) == 10.5
@@ -176,15 +181,15 @@ def test_seconds_count_from_the_start_of_the_same_operation() -> None:
     assert evidence.seconds_since(records, "other", now) is None
 
 
-def test_the_table_shows_an_operation_once() -> None:
+def test_table_has_one_row_per_operation() -> None:
     records = [
         content(1, outcome="started"),
         content(2, outcome="started", operation="restore"),
         content(9, id="op1", seconds=8.0, figures={"bytes": 1}),
         content(10, outcome="failed", reason="no\troom " + "x" * 300, unreachable=["b1"]),
     ]
-    head, *rows = evidence.table(records, 20)
-    assert head.split()[:3] == ["time", "(UTC)", "who"]
+    header, *rows = evidence.table(records, 20)
+    assert header.split()[:3] == ["time", "(UTC)", "who"]
     assert "2026-11-21 10:00:01" in rows[0]
     assert "succeeded" in rows[0]
     assert rows[0].endswith("8        bytes=1")
@@ -194,14 +199,14 @@ def test_the_table_shows_an_operation_once() -> None:
     assert len(evidence.table(records, 1)) == 2
 
 
-# The file
+# The audit log file
 
 
-def add(path: Path, number: int = 1, **more: Any) -> tuple[dict[str, Any], str]:
-    return evidence.append(path, lambda _: content(number, **more))
+def add(path: Path, number: int = 1, **extra: Any) -> tuple[dict[str, Any], str]:
+    return evidence.append(path, lambda _: content(number, **extra))
 
 
-def test_records_follow_each_other(tmp_path: Path) -> None:
+def test_appended_records_form_a_valid_chain_in_a_private_file(tmp_path: Path) -> None:
     path = tmp_path / "new" / "evidence.jsonl"
     assert [add(path)[0]["sequence"] for _ in range(3)] == [1, 2, 3]
     assert evidence.check(evidence.read(path)[0]) == []
@@ -211,7 +216,7 @@ def test_records_follow_each_other(tmp_path: Path) -> None:
 
 
 def forked(work: Callable[[], None]) -> int:
-    """Run work in a process of its own; its exit status."""
+    """Run `work` in a child process and return its exit status."""
     process = FORK.Process(target=work)
     process.start()
     process.join(60)
@@ -219,7 +224,7 @@ def forked(work: Callable[[], None]) -> int:
     return process.exitcode
 
 
-def test_many_writers_at_once(tmp_path: Path) -> None:
+def test_concurrent_writers_keep_the_chain_valid(tmp_path: Path) -> None:
     path = tmp_path / "evidence.jsonl"
 
     def work() -> None:
@@ -236,7 +241,7 @@ def test_many_writers_at_once(tmp_path: Path) -> None:
     assert evidence.check(lines) == []
 
 
-def test_a_full_disk_leaves_the_file_as_it_was(tmp_path: Path) -> None:
+def test_full_disk_leaves_the_audit_log_unchanged(tmp_path: Path) -> None:
     path = tmp_path / "evidence.jsonl"
     add(path)
     before = path.read_bytes()
@@ -253,20 +258,20 @@ def test_a_full_disk_leaves_the_file_as_it_was(tmp_path: Path) -> None:
 
 
 @pytest.mark.parametrize("cut", [1, 40, 200])
-def test_a_record_that_was_cut_off_is_put_aside(tmp_path: Path, cut: int) -> None:
+def test_truncated_record_is_moved_to_the_torn_file(tmp_path: Path, cut: int) -> None:
     path = tmp_path / "evidence.jsonl"
     add(path)
     add(path, 2)
-    whole = path.read_bytes()
-    path.write_bytes(whole[: whole.index(b"\n") + 1 + cut])
+    original = path.read_bytes()
+    path.write_bytes(original[: original.index(b"\n") + 1 + cut])
     record, repaired = add(path, 3)
     assert record["sequence"] == 2
     assert "evidence.jsonl.torn" in repaired
-    assert (tmp_path / "evidence.jsonl.torn").read_bytes() == whole[whole.index(b"\n") + 1 :][:cut] + b"\n"
+    assert (tmp_path / "evidence.jsonl.torn").read_bytes() == original[original.index(b"\n") + 1 :][:cut] + b"\n"
     assert evidence.check(evidence.read(path)[0]) == []
 
 
-def test_a_record_that_lacks_only_its_line_end_stays(tmp_path: Path) -> None:
+def test_record_missing_only_its_newline_is_kept(tmp_path: Path) -> None:
     path = tmp_path / "evidence.jsonl"
     add(path)
     path.write_bytes(path.read_bytes()[:-1])
@@ -275,7 +280,7 @@ def test_a_record_that_lacks_only_its_line_end_stays(tmp_path: Path) -> None:
     assert evidence.check(evidence.read(path)[0]) == []
 
 
-def test_nothing_follows_a_line_that_is_no_record(tmp_path: Path) -> None:
+def test_append_is_refused_after_an_invalid_last_line(tmp_path: Path) -> None:
     path = tmp_path / "evidence.jsonl"
     path.write_text("{}\n", encoding="utf-8")
     with pytest.raises(EvidenceError, match="line 1, the last one, is no record"):
@@ -283,7 +288,7 @@ def test_nothing_follows_a_line_that_is_no_record(tmp_path: Path) -> None:
     assert path.read_text(encoding="utf-8") == "{}\n"
 
 
-def test_a_file_that_is_no_file_is_an_error_that_names_it(tmp_path: Path) -> None:
+def test_directory_as_audit_log_path_raises_an_error(tmp_path: Path) -> None:
     with pytest.raises(EvidenceError, match=str(tmp_path)):
         add(tmp_path)
     with pytest.raises(EvidenceError, match="can't be read"):

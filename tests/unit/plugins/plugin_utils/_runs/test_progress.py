@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Tables for what the progress callback says and counts."""
+"""Table-driven tests of the progress callback's output and counters."""
 
 from __future__ import annotations
 
@@ -24,7 +24,7 @@ from ansible_collections.holdfast.platform.plugins.plugin_utils._runs import pro
         (["/srv/site.d/roles/shop"], "shop"),
     ],
 )
-def test_service_name(roles: list[str], service: str) -> None:
+def test_service_name_comes_from_the_roles_or_the_play_name(roles: list[str], service: str) -> None:
     assert progress.service_name(roles, "Play name") == service
 
 
@@ -41,12 +41,14 @@ def test_service_name(roles: list[str], service: str) -> None:
         ("holdfast.platform.secrets", {}, {}, 0),
         ("ansible.builtin.file", {"results": [{}, {"skipped": True}, {}]}, {"loop": True}, 2),
         ("ansible.builtin.file", {"results": []}, {"loop": True}, 0),
-        # A module's own result key is no loop.
+        # A module's own `results` key does not mean that the task is a loop.
         ("ansible.builtin.dnf", {"results": ["a", "b"]}, {}, 1),
         ("ansible.builtin.command", {"censored": "hidden", "changed": True}, {}, 1),
     ],
 )
-def test_round_trips(action: str, result: dict[str, Any], options: dict[str, bool], trips: int) -> None:
+def test_round_trips_are_counted_from_the_task_result(
+    action: str, result: dict[str, Any], options: dict[str, bool], trips: int
+) -> None:
     assert progress.round_trips(action, result, **options) == trips
 
 
@@ -63,7 +65,7 @@ def test_round_trips(action: str, result: dict[str, Any], options: dict[str, boo
         ),
     ],
 )
-def test_changed_paths(result: dict[str, Any], lines: list[str]) -> None:
+def test_changed_paths_are_listed_and_truncated(result: dict[str, Any], lines: list[str]) -> None:
     assert progress.changed_paths(result) == lines
 
 
@@ -82,17 +84,17 @@ def test_changed_paths(result: dict[str, Any], lines: list[str]) -> None:
         ({"msg": "m", "stdout": "\n".join(map(str, range(20)))}, ["m", *(f"| {n}" for n in range(8, 20))]),
     ],
 )
-def test_failure_lines(result: dict[str, Any], lines: list[str]) -> None:
+def test_failure_lines_show_message_return_code_and_output(result: dict[str, Any], lines: list[str]) -> None:
     assert progress.failure_lines(result) == lines
 
 
-def test_changed_items() -> None:
+def test_only_changed_loop_items_are_listed() -> None:
     results = [{"item": "a", "changed": True}, {"item": "b"}, "not a result"]
     assert progress.changed_items(results, lambda item: str(item["item"])) == ["a"]
     assert progress.changed_items(None) == []
 
 
-def test_a_run_adds_up() -> None:
+def test_tally_sums_statistics_per_service_and_in_total() -> None:
     tally = progress.Tally(100.0)
     tally.enter("base", 100.5, 1.0)
     tally.record("base", "a", "Install", trips=2, changed=True, outcome="ok")
@@ -120,7 +122,7 @@ def test_a_run_adds_up() -> None:
     ]
 
 
-def test_rescued_and_ignored_hosts_are_not_lost() -> None:
+def test_rescued_and_ignored_hosts_are_not_reported_as_failed() -> None:
     tally = progress.Tally(0.0)
     tally.record("base", "a", "Try", trips=1, changed=False, outcome="failed")
     tally.record("base", "b", "Try", trips=1, changed=False, outcome="unreachable")
@@ -129,12 +131,12 @@ def test_rescued_and_ignored_hosts_are_not_lost() -> None:
 
 
 @pytest.mark.parametrize(("seconds", "text"), [(0, "0:00"), (59.9, "0:59"), (125, "2:05"), (3600, "60:00")])
-def test_clock(seconds: float, text: str) -> None:
+def test_elapsed_time_is_formatted_as_minutes_and_seconds(seconds: float, text: str) -> None:
     assert progress.clock(seconds) == text
 
 
 @pytest.mark.parametrize(
-    ("text", "columns", "fits"), [("short", 80, "short"), ("0123456789", 10, "012345..."), ("0123456789", 2, "...")]
+    ("text", "columns", "expected"), [("short", 80, "short"), ("0123456789", 10, "012345..."), ("0123456789", 2, "...")]
 )
-def test_fitted(text: str, columns: int, fits: str) -> None:
-    assert progress.fitted(text, columns) == fits
+def test_text_is_truncated_to_the_column_width(text: str, columns: int, expected: str) -> None:
+    assert progress.fitted(text, columns) == expected

@@ -22,17 +22,17 @@ ROLE = "/x/ansible_collections/holdfast/platform/roles/shop/vars/main.yml"
 
 @pytest.fixture
 def compiled(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[list[str]]:
-    """What Jinja had to compile, while templates are kept below tmp_path."""
-    done: list[str] = []
-    jinja: Callable[..., CodeType] = AnsibleEnvironment.compile
+    """The sources that Jinja compiled while the template cache is under tmp_path."""
+    sources: list[str] = []
+    original_compile: Callable[..., CodeType] = AnsibleEnvironment.compile
 
     def compile_(self: Any, source: Any, *args: Any, **options: Any) -> CodeType:
-        done.append(str(source))
-        return jinja(self, source, *args, **options)
+        sources.append(str(source))
+        return original_compile(self, source, *args, **options)
 
     monkeypatch.setattr(AnsibleEnvironment, "compile", compile_)
     templates.keep(tmp_path)
-    yield done
+    yield sources
 
 
 def rendered(text: str, path: str, **variables: Any) -> Any:
@@ -40,20 +40,20 @@ def rendered(text: str, path: str, **variables: Any) -> Any:
     return Templar(DataLoader(), variables=variables).template(source)
 
 
-def test_a_template_of_a_role_is_compiled_once(compiled: list[str]) -> None:
+def test_role_template_is_compiled_once(compiled: list[str]) -> None:
     for number in (1, 2, 3):
         assert rendered("{{ [number, 5] | max }}", ROLE, number=number) == 5
     assert compiled == ["{{ [number, 5] | max }}"]
 
 
-def test_nothing_of_a_site_is_kept(compiled: list[str], tmp_path: Path) -> None:
+def test_site_templates_are_never_cached(compiled: list[str], tmp_path: Path) -> None:
     for _ in range(2):
         assert rendered("{{ 1 }} of hunter22", "/site/inventories/x/group_vars/all.yml") == "1 of hunter22"
     assert len(compiled) == 2
     assert not [file for file in tmp_path.rglob("*") if file.is_file()]
 
 
-def test_what_can_not_be_read_is_compiled(compiled: list[str], tmp_path: Path) -> None:
+def test_template_with_a_corrupt_cache_entry_is_recompiled(compiled: list[str], tmp_path: Path) -> None:
     assert rendered("{{ 1 + 1 }}", ROLE) == 2
     for file in tmp_path.rglob("*"):
         if file.is_file():
@@ -62,7 +62,7 @@ def test_what_can_not_be_read_is_compiled(compiled: list[str], tmp_path: Path) -
     assert len(compiled) == 2
 
 
-def test_a_directory_that_can_not_be_written(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_unwritable_cache_directory_disables_the_cache(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     before = AnsibleEnvironment.compile
     monkeypatch.setattr(AnsibleEnvironment, "compile", before)
     (tmp_path / ".cache").write_text("a file")
@@ -70,7 +70,7 @@ def test_a_directory_that_can_not_be_written(tmp_path: Path, monkeypatch: pytest
     assert AnsibleEnvironment.compile is before
 
 
-def test_filters_and_tests_give_what_they_gave() -> None:
+def test_preloading_filters_and_tests_does_not_change_their_results() -> None:
     text = (
         "{{ [3, 1] | sort | length }} {{ '2.1' is version('2.0', '>') }} {{ 4 is even }} {{ [[5]] | flatten | first }}"
     )

@@ -31,11 +31,11 @@ CLIENT, SERVER = ["etcd/backup_ssh"], ["backup_store/host_key"]
         ("drained", SERVER, Secret(OLD, ""), Secret(STORE_NEW, "", previous=STORE), (OLD, [STORE_NEW]), None),
         ("retired", CLIENT, Secret(NEW, "", retired=OLD), Secret(STORE, ""), None, (OLD, [STORE])),
         ("retired", SERVER, Secret(OLD, ""), Secret(STORE_NEW, "", retired=STORE), None, (OLD, [STORE])),
-        # Aborted before anybody used it: it is the new one that is refused.
+        # The rotation was aborted before the new key was used, so the new key is the one that is rejected.
         ("retired", CLIENT, Secret(OLD, "", retired=NEW), Secret(STORE, ""), None, (NEW, [STORE])),
     ],
 )
-def test_which_logins_a_phase_tries(  # noqa: PLR0917
+def test_each_rotation_phase_tests_the_expected_ssh_logins(  # noqa: PLR0917
     phase: str,
     paths: list[str],
     client: Secret,
@@ -43,24 +43,26 @@ def test_which_logins_a_phase_tries(  # noqa: PLR0917
     accepted: tuple[str, list[str]] | None,
     refused: tuple[str, list[str]] | None,
 ) -> None:
-    found = trials(Keys("etcd", client, server, paths), phase, HOSTS, 2222)
+    logins = trials(Keys("etcd", client, server, paths), phase, HOSTS, 2222)
     for state, expected in (("accepted", accepted), ("refused", refused)):
-        assert [(login["address"], login["user"]) for login in found[state]] == (
+        assert [(login["address"], login["user"]) for login in logins[state]] == (
             [("10.77.1.51", "backup-etcd"), ("10.77.2.51", "backup-etcd")] if expected else []
         )
-        for login in found[state] if expected else []:
+        for login in logins[state] if expected else []:
             assert expected
-            known = [f"[{login['address']}]:2222 {ssh_public_key(key)}" for key in expected[1]]
-            assert (login["key"], login["known_hosts"]) == (expected[0], known)
+            known_hosts = [f"[{login['address']}]:2222 {ssh_public_key(key)}" for key in expected[1]]
+            assert (login["key"], login["known_hosts"]) == (expected[0], known_hosts)
 
 
 @pytest.mark.parametrize(("port", "name"), [(22, "10.77.1.51"), (2222, "[10.77.1.51]:2222")])
-def test_stores_are_known_by_the_name_that_ssh_looks_for(tmp_path: Path, port: int, name: str) -> None:
-    """Held against ssh-keygen, which looks as ssh does."""
+def test_known_hosts_entry_of_a_backup_store_matches_the_ssh_lookup(tmp_path: Path, port: int, name: str) -> None:
+    """Checked with ssh-keygen, which looks up hosts the same way as ssh."""
     key = ssh_public_key(STORE)
-    (one,) = repositories("etcd", [HOSTS[0] | {"zone": "a"}], port, [key], timedelta(hours=1))
-    assert one["known_hosts"] == [f"{name} {key}"]
+    (repository,) = repositories("etcd", [HOSTS[0] | {"zone": "a"}], port, [key], timedelta(hours=1))
+    assert repository["known_hosts"] == [f"{name} {key}"]
     file = tmp_path / "known_hosts"
-    file.write_text("\n".join(one["known_hosts"]) + "\n")
-    asked = "10.77.1.51" if port == 22 else f"[10.77.1.51]:{port}"
-    assert subprocess.run(["ssh-keygen", "-F", asked, "-f", file], capture_output=True, check=False).returncode == 0
+    file.write_text("\n".join(repository["known_hosts"]) + "\n")
+    lookup_name = "10.77.1.51" if port == 22 else f"[10.77.1.51]:{port}"
+    assert (
+        subprocess.run(["ssh-keygen", "-F", lookup_name, "-f", file], capture_output=True, check=False).returncode == 0
+    )

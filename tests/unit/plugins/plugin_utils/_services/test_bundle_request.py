@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Trees and settings, and what is wrong with them."""
+"""Discovery of a bundle's files and validation of its settings."""
 
 from __future__ import annotations
 
@@ -24,14 +24,14 @@ def role(tmp_path: Path) -> Path:
     return tmp_path
 
 
-def test_discover(role: Path) -> None:
+def test_discover_maps_templates_and_files_to_destination_paths(role: Path) -> None:
     found = request.discover(role)
     assert sorted(found) == ["/etc/x/main.conf", "/etc/x/plain", "/etc/x/raw.j2", "/usr/local/bin/tool"]
     assert found["/etc/x/main.conf"].template == role / "templates/etc/x/main.conf.j2"
     assert found["/etc/x/raw.j2"].file == role / "files/etc/x/raw.j2"
 
 
-def test_two_sources_of_one_path(role: Path) -> None:
+def test_two_sources_for_one_path_are_rejected(role: Path) -> None:
     (role / "files/etc/x/main.conf").write_text("x")
     with pytest.raises(request.BundleError, match=r"/etc/x/main\.conf has two sources"):
         request.discover(role)
@@ -54,12 +54,14 @@ def assemble(role: Path, files: dict[str, Any], **defaults: Any) -> dict[str, re
         ({"/etc/x/plain": None}, "/etc/x/plain", ("root", 0o644, None, "none")),
     ],
 )  # fmt: skip
-def test_settings(role: Path, files: dict[str, Any], path: str, expected: tuple[Any, ...]) -> None:
+def test_file_settings_resolve_from_defaults_patterns_and_paths(
+    role: Path, files: dict[str, Any], path: str, expected: tuple[Any, ...]
+) -> None:
     want = assemble(role, files)[path].want
     assert (want["owner"], want["mode"], want["unit"], want["effect"]) == expected
 
 
-def test_contents_that_are_given(role: Path) -> None:
+def test_file_entries_add_replace_or_exclude_content(role: Path) -> None:
     files = {
         "/etc/text": {"content": "t\u00fc"},
         "/etc/bytes": {"base64": "AAE="},
@@ -108,12 +110,14 @@ def test_contents_that_are_given(role: Path) -> None:
         ({"*": "0600"}, {}, "has to be a mapping"),
     ],
 )
-def test_wrong_settings(role: Path, files: dict[str, Any], defaults: dict[str, Any], message: str) -> None:
+def test_invalid_file_settings_are_rejected(
+    role: Path, files: dict[str, Any], defaults: dict[str, Any], message: str
+) -> None:
     with pytest.raises(request.BundleError, match=message):
         assemble(role, files, **defaults)
 
 
-def test_directories() -> None:
+def test_directories_are_sorted_get_defaults_and_reject_content() -> None:
     found = request.directories({"/etc/x": {"mode": "0750", "owner": "o"}, "/etc/a": None})
     assert list(found) == ["/etc/a", "/etc/x"]
     assert (found["/etc/x"]["mode"], found["/etc/x"]["owner"], found["/etc/a"]["mode"]) == (0o750, "o", 0o755)
@@ -133,19 +137,19 @@ OPTIONS: dict[str, Any] = {"keep": 5, "confirm_within": None, "activate": [], "g
         ({"generation": 3}, "generation is given without state: rolled_back"),
     ],
 )
-def test_limits(options: dict[str, Any], message: str) -> None:
+def test_out_of_range_or_inconsistent_options_are_rejected(options: dict[str, Any], message: str) -> None:
     with pytest.raises(request.BundleError, match=message):
         request.check_limits({**OPTIONS, **options})
     request.check_limits(OPTIONS)
 
 
-def test_commands_and_names() -> None:
+def test_commands_and_bundle_names_are_validated() -> None:
     assert request.commands("validate", [["a", 1]]) == [["a", "1"]]
-    wrongs: list[list[Any]] = [["a b"], [[]]]
-    for wrong in wrongs:
+    invalid_commands: list[list[Any]] = [["a b"], [[]]]
+    for invalid_command in invalid_commands:
         with pytest.raises(request.BundleError, match=r"validate\[0\]"):
-            request.commands("validate", wrong)
+            request.commands("validate", invalid_command)
     assert request.name("a-b_1") == "a-b_1"
-    for bad in ("", "A", "../x", "-a", "a" * 65):
+    for invalid_name in ("", "A", "../x", "-a", "a" * 65):
         with pytest.raises(request.BundleError):
-            request.name(bad)
+            request.name(invalid_name)

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Descriptors: what is read from them, and every way in which they are refused."""
+"""Loading and validation of service descriptors."""
 
 from __future__ import annotations
 
@@ -64,7 +64,7 @@ POSTGRESQL: dict[str, Any] = {
 
 @pytest.fixture
 def describe(tmp_path: Path) -> Describe:
-    """Write descriptors, {service: descriptor or text}, and return their root."""
+    """Write descriptors, {service: mapping or YAML string}, and return their root directory."""
 
     def write(descriptors: dict[str, Any]) -> Path:
         for name, descriptor in descriptors.items():
@@ -84,7 +84,7 @@ def problems(root: Path) -> list[tuple[str, str, str]]:
     return [(problem.key, problem.reason, problem.fix) for problem in caught.value.problems]
 
 
-def test_everything_is_read(describe: Describe) -> None:
+def test_descriptor_fields_are_loaded(describe: Describe) -> None:
     catalogue = services_catalogue.load([describe({"base": BASE, "etcd": ETCD})])
     etcd = catalogue.service("etcd")
     assert (etcd.tier, etcd.kind, etcd.everywhere, etcd.after, etcd.verbs) == (
@@ -117,7 +117,7 @@ def test_everything_is_read(describe: Describe) -> None:
 
 
 @pytest.mark.parametrize(
-    ("given", "backup"),
+    ("declared", "backup"),
     [
         ({"method": "restic", "every": "1d"}, Backup("restic", timedelta(days=1), timedelta(days=1))),
         (
@@ -126,8 +126,10 @@ def test_everything_is_read(describe: Describe) -> None:
         ),
     ],
 )
-def test_how_a_service_is_backed_up(describe: Describe, given: dict[str, str], backup: Backup) -> None:
-    catalogue = services_catalogue.load([describe({"base": BASE, "etcd": changed(ETCD, "backup", given)})])
+def test_backup_method_interval_and_rpo_are_loaded(
+    describe: Describe, declared: dict[str, str], backup: Backup
+) -> None:
+    catalogue = services_catalogue.load([describe({"base": BASE, "etcd": changed(ETCD, "backup", declared)})])
     assert catalogue.service("etcd").backup == backup
 
 
@@ -135,7 +137,7 @@ LOGIN = {"user": "reader", "secret": "root"}
 
 
 @pytest.mark.parametrize(
-    ("given", "metrics"),
+    ("declared", "metrics"),
     [
         ({"port": "client"}, (Metrics("", "client", "/metrics", "https"),)),
         (
@@ -151,22 +153,22 @@ LOGIN = {"user": "reader", "secret": "root"}
         ),
     ],
 )
-def test_where_a_service_gives_its_metrics(describe: Describe, given: dict[str, Any], metrics: Any) -> None:
-    catalogue = services_catalogue.load([describe({"base": BASE, "etcd": changed(ETCD, "metrics", given)})])
+def test_metrics_endpoints_are_loaded(describe: Describe, declared: dict[str, Any], metrics: Any) -> None:
+    catalogue = services_catalogue.load([describe({"base": BASE, "etcd": changed(ETCD, "metrics", declared)})])
     assert catalogue.service("etcd").metrics == metrics
 
 
-def test_who_scrapes_reads_the_logins(describe: Describe) -> None:
+def test_only_a_scraping_service_reads_the_metrics_credentials(describe: Describe) -> None:
     etcd = changed(ETCD, "metrics.login", LOGIN)
     catalogue = services_catalogue.load([describe({"base": BASE, "etcd": etcd, "watch": BASE | {"scrapes": True}})])
-    assert {name: one.reads for name, one in catalogue.services.items()} == {
+    assert {name: entry.reads for name, entry in catalogue.services.items()} == {
         "base": (),
         "etcd": (),
         "watch": ("etcd/root",),
     }
 
 
-def test_a_secret_of_backups_can_be_declared_otherwise(describe: Describe) -> None:
+def test_descriptor_can_override_the_default_backup_secret(describe: Describe) -> None:
     catalogue = services_catalogue.load(
         [describe({"base": BASE, "etcd": changed(ETCD, "secrets", {"backup": {"length": 64}})})]
     )
@@ -176,7 +178,7 @@ def test_a_secret_of_backups_can_be_declared_otherwise(describe: Describe) -> No
     ]
 
 
-def test_what_a_service_uses_and_guards(describe: Describe) -> None:
+def test_uses_and_guarded_packages_are_loaded(describe: Describe) -> None:
     catalogue = services_catalogue.load([describe({"base": BASE, "etcd": ETCD, "postgresql": POSTGRESQL})])
     assert catalogue.service("postgresql").uses == (
         Use("postgresql", "base", "superuser", ()),
@@ -208,16 +210,18 @@ def test_what_a_service_uses_and_guards(describe: Describe) -> None:
         ("packages", ["a", "a"], "packages", "stands here twice", "name each once"),
     ],
 )
-def test_a_wrong_client(describe: Describe, *, path: str, value: Any, key: str, reason: str, fix: str) -> None:
+def test_invalid_uses_or_packages_are_reported_with_a_fix(
+    describe: Describe, *, path: str, value: Any, key: str, reason: str, fix: str
+) -> None:
     root = describe({"base": BASE, "etcd": ETCD, "postgresql": changed(POSTGRESQL, path, value)})
-    [(found, why, advice)] = problems(root)
+    [(found, actual_reason, actual_fix)] = problems(root)
     assert found == key
-    assert reason in why
-    assert fix in advice
+    assert reason in actual_reason
+    assert fix in actual_fix
 
 
 @pytest.mark.parametrize("check", [True, False])
-def test_the_collections_own_descriptors_are_right(check: bool) -> None:
+def test_collection_descriptors_load_with_base_first(check: bool) -> None:
     catalogue = services_catalogue.load(check=check)
     order = catalogue.order()
     assert sorted(order) == list(catalogue.services)
@@ -233,13 +237,15 @@ def test_the_collections_own_descriptors_are_right(check: bool) -> None:
         ({"a": ["d"], "b": ["a", "c"], "c": ["d"], "d": []}, ["d", "a", "c", "b"]),
     ],
 )
-def test_order(describe: Describe, after: dict[str, list[str]], order: list[str]) -> None:
+def test_services_are_ordered_by_dependency_then_name(
+    describe: Describe, after: dict[str, list[str]], order: list[str]
+) -> None:
     root = describe({name: BASE | {"after": names} for name, names in after.items()})
     assert services_catalogue.load([root]).order() == order
 
 
 def changed(document: dict[str, Any], path: str, value: Any) -> dict[str, Any]:
-    """Return a descriptor with another value at a path such as `ports.client.number`; None takes the key out."""
+    """Return a descriptor with a new value at a path such as `ports.client.number`. None removes the key."""
     head, _, rest = path.partition(".")
     if rest:
         return document | {head: changed(document.get(head, {}), rest, value)}
@@ -328,11 +334,13 @@ def changed(document: dict[str, Any], path: str, value: Any) -> dict[str, Any]:
         ("verbs", ["main", "verfy"], "verbs[1]", "not one of the possible values", "did you mean 'verify'?"),
     ],
 )
-def test_a_wrong_descriptor(describe: Describe, *, path: str, value: Any, key: str, reason: str, fix: str) -> None:
-    [(found, why, advice)] = problems(describe({"base": BASE, "etcd": changed(ETCD, path, value)}))
+def test_invalid_descriptor_field_is_reported_with_a_fix(
+    describe: Describe, *, path: str, value: Any, key: str, reason: str, fix: str
+) -> None:
+    [(found, actual_reason, actual_fix)] = problems(describe({"base": BASE, "etcd": changed(ETCD, path, value)}))
     assert found == key
-    assert reason in why
-    assert fix in advice
+    assert reason in actual_reason
+    assert fix in actual_fix
 
 
 @pytest.mark.parametrize(
@@ -344,14 +352,16 @@ def test_a_wrong_descriptor(describe: Describe, *, path: str, value: Any, key: s
         ("", "", "must be a mapping"),
     ],
 )
-def test_a_file_that_is_none(describe: Describe, text: str, key: str, reason: str) -> None:
-    [(found, why, _)] = problems(describe({"etcd": text}))
+def test_descriptor_that_is_not_a_valid_yaml_mapping_is_rejected(
+    describe: Describe, text: str, key: str, reason: str
+) -> None:
+    [(found, actual_reason, _)] = problems(describe({"etcd": text}))
     assert found == key
-    assert reason in why
+    assert reason in actual_reason
 
 
 @pytest.mark.parametrize(
-    ("after", "rings"),
+    ("after", "cycles"),
     [
         ({"a": ["a"]}, ["a ring: a after a"]),
         ({"a": ["b"], "b": ["a"], "c": ["a"]}, ["a ring: a after b after a"]),
@@ -359,17 +369,17 @@ def test_a_file_that_is_none(describe: Describe, text: str, key: str, reason: st
         ({"a": ["b"], "b": ["a"], "c": ["d"], "d": ["c"]}, ["a ring: a after b after a", "a ring: c after d after c"]),
     ],
 )
-def test_services_after_each_other(describe: Describe, after: dict[str, list[str]], rings: list[str]) -> None:
+def test_dependency_cycles_are_reported(describe: Describe, after: dict[str, list[str]], cycles: list[str]) -> None:
     found = problems(describe({name: BASE | {"after": names} for name, names in after.items()}))
-    assert [(key, why) for key, why, _ in found] == [("after", ring) for ring in rings]
+    assert [(key, actual_reason) for key, actual_reason, _ in found] == [("after", cycle) for cycle in cycles]
 
 
-def test_all_problems_of_all_files_at_once(describe: Describe) -> None:
+def test_problems_of_all_descriptors_are_reported_together(describe: Describe) -> None:
     found = problems(describe({"a": BASE | {"knd": 1, "verbs": ["mian"]}, "b": {"kind": "quorum"}}))
     assert [key for key, _, _ in found] == ["knd", "verbs[0]", "tier", "verbs"]
 
 
-def test_a_name_that_is_no_group(describe: Describe) -> None:
+def test_service_name_must_be_a_valid_ansible_group_name(describe: Describe) -> None:
     [(_, reason, fix)] = problems(describe({"web-shop": BASE}))
     assert reason == "Ansible can't call a group of hosts like this"
     assert fix.startswith("rename the role")
@@ -379,13 +389,13 @@ def test_a_name_that_is_no_group(describe: Describe) -> None:
     ("verb", "names"),
     [
         ("main", ["base", "a", "b", "c"]),
-        ("remove", ["b", "a"]),  # who needs others leaves before them
-        ("rotate", ["a", "c", "b"]),  # a has no such verb, but a secret; b comes last
-        ("upgrade", ["a"]),  # b's is another service's to call
+        ("remove", ["b", "a"]),  # a service is removed before its dependencies
+        ("rotate", ["a", "c", "b"]),  # a has no rotate operation, but has a secret; b runs last
+        ("upgrade", ["a"]),  # b's upgrade is called by another service
         ("drill", []),
     ],
 )
-def test_the_plays_of_a_verb(describe: Describe, verb: str, names: list[str]) -> None:
+def test_plays_are_selected_and_ordered_per_operation(describe: Describe, verb: str, names: list[str]) -> None:
     services = {
         "a": {"after": ["base"], "secrets": {"x": {}}, "verbs": ["main", "remove", "upgrade"]},
         "b": {
@@ -396,26 +406,30 @@ def test_the_plays_of_a_verb(describe: Describe, verb: str, names: list[str]) ->
         },
         "c": {"after": ["b"], "verbs": ["main", "rotate"]},
     }
-    described = {name: {"tier": "app", "kind": "stateless", **given} for name, given in services.items()}
-    catalogue = services_catalogue.load([describe({"base": BASE, **described})])
+    descriptors_by_name = {
+        name: {"tier": "app", "kind": "stateless", **declared} for name, declared in services.items()
+    }
+    catalogue = services_catalogue.load([describe({"base": BASE, **descriptors_by_name})])
     assert [service.name for service in catalogue.plays(verb)] == names
 
 
-def test_a_service_is_deployed_after_one_that_comes_last(describe):
+def test_dependents_are_deployed_after_a_service_marked_last(describe):
     services = {"a": {"last": ["main"]}, "b": {"after": ["a"]}, "c": {"after": ["b"]}, "d": {}}
-    described = {name: {"tier": "app", "kind": "stateless", "verbs": ["main"], **one} for name, one in services.items()}
-    catalogue = services_catalogue.load([describe(described)])
+    descriptors_by_name = {
+        name: {"tier": "app", "kind": "stateless", "verbs": ["main"], **entry} for name, entry in services.items()
+    }
+    catalogue = services_catalogue.load([describe(descriptors_by_name)])
     assert [service.name for service in catalogue.plays("main")] == ["d", "a", "b", "c"]
 
 
 @pytest.mark.parametrize("name", sorted(services_catalogue.RESERVED))
-def test_a_name_that_is_taken(describe: Describe, name: str) -> None:
+def test_reserved_service_name_is_rejected(describe: Describe, name: str) -> None:
     [(_, reason, fix)] = problems(describe({name: BASE}))
     assert reason == "a service can't have this name"
     assert "taken: admin, all, backups, clients, pods, site, ungrouped" in fix
 
 
-def test_a_service_has_parts(describe: Describe) -> None:
+def test_part_of_a_role_is_loaded_as_a_separate_service(describe: Describe) -> None:
     agent = {"kind": "stateless", "everywhere": True, "after": ["shop"], "verbs": ["main"]}
     root = describe({"base": BASE, "shop": {**BASE, "after": ["base"]}, "shop/parts/agent": agent})
     found = services_catalogue.load([root])
@@ -423,7 +437,7 @@ def test_a_service_has_parts(describe: Describe) -> None:
     assert found.service("shop_agent").role == str(root / "shop/parts/agent")
 
 
-def test_a_service_in_two_roots(tmp_path: Path) -> None:
+def test_service_defined_in_two_roots_is_rejected(tmp_path: Path) -> None:
     for root in ("one", "two"):
         file = tmp_path / root / "etcd" / "meta" / "service.yml"
         file.parent.mkdir(parents=True)
@@ -433,7 +447,7 @@ def test_a_service_in_two_roots(tmp_path: Path) -> None:
 
 
 @pytest.mark.parametrize("descriptor", [{"verbs": ["main"]}, BASE | {"flows": "x"}, BASE | {"ports": {"a": {"nr": 1}}}])
-def test_an_unchecked_descriptor_that_cannot_be_used_is_told_as_well(
+def test_unusable_descriptor_is_rejected_even_without_validation(
     describe: Describe, descriptor: dict[str, Any]
 ) -> None:
     with pytest.raises(CatalogueError):
@@ -456,7 +470,9 @@ def catalogue(describe: Describe) -> Catalogue:
         ({"etcd": {"client": 10001}}, 10001),
     ],
 )
-def test_port(catalogue: Catalogue, overrides: dict[str, dict[str, int]] | None, number: int) -> None:
+def test_port_returns_the_override_or_the_default(
+    catalogue: Catalogue, overrides: dict[str, dict[str, int]] | None, number: int
+) -> None:
     assert catalogue.port("etcd", "client", overrides) == number
 
 
@@ -467,7 +483,9 @@ def test_port(catalogue: Catalogue, overrides: dict[str, dict[str, int]] | None,
         ("etcd", "clint", "unknown port; did you mean 'client'? known: client, peer"),
     ],
 )
-def test_port_of_nothing(catalogue: Catalogue, service: str, port: str, message: str) -> None:
+def test_unknown_service_or_port_is_rejected_with_a_suggestion(
+    catalogue: Catalogue, service: str, port: str, message: str
+) -> None:
     with pytest.raises(CatalogueError) as caught:
         catalogue.port(service, port)
     assert message in str(caught.value)
@@ -482,14 +500,16 @@ def test_port_of_nothing(catalogue: Catalogue, service: str, port: str, message:
         ({"etcd": {"clint": 1, "peer": 2}, "bsae": {}}, ["ports.etcd.clint", "ports.bsae"]),
     ],
 )
-def test_overrides(catalogue: Catalogue, overrides: dict[str, dict[str, int]], keys: list[str]) -> None:
+def test_overrides_of_unknown_services_or_ports_are_reported(
+    catalogue: Catalogue, overrides: dict[str, dict[str, int]], keys: list[str]
+) -> None:
     assert [problem.key for problem in catalogue.judge_ports(overrides, "site.yml", "ports")] == keys
 
 
-def test_ports_that_nothing_obeys_stay_where_they_are() -> None:
+def test_fixed_ports_cannot_be_overridden() -> None:
     overrides = {"kubernetes": {"api": 7000, "etcd_client": 12379, "etcd_peer": 2380}, "keepalived": {"vrrp": 113}}
-    told = [str(problem) for problem in services_catalogue.load().judge_ports(overrides, "site.yml", "ports")]
-    assert told == [
+    messages = [str(problem) for problem in services_catalogue.load().judge_ports(overrides, "site.yml", "ports")]
+    assert messages == [
         "site.yml: ports.kubernetes.etcd_client (12379): kubernetes listens on 2379 and nowhere else; take it out; "
         "where another service needs this port, move that one",
         "site.yml: ports.keepalived.vrrp (113): keepalived listens on 112 and nowhere else; take it out; "
@@ -506,11 +526,13 @@ def test_ports_that_nothing_obeys_stay_where_they_are() -> None:
         ({"etcd": {"client": 2380}}, ["etcd.client and etcd.peer both listen on tcp port 2380"]),
     ],
 )
-def test_clashes(catalogue: Catalogue, overrides: dict[str, dict[str, int]], clashes: list[str]) -> None:
+def test_port_conflicts_are_detected_after_overrides(
+    catalogue: Catalogue, overrides: dict[str, dict[str, int]], clashes: list[str]
+) -> None:
     assert catalogue.clashes(catalogue.services.values(), overrides) == clashes
 
 
-def test_udp_and_tcp_may_share_a_number(describe: Describe) -> None:
+def test_udp_and_tcp_may_share_a_port_number(describe: Describe) -> None:
     dns = BASE | {"ports": {"queries": {"number": 53, "protocol": "udp"}, "transfers": {"number": 53}}}
     catalogue = services_catalogue.load([describe({"dns": dns})])
     assert catalogue.clashes(catalogue.services.values(), {}) == []
@@ -520,12 +542,16 @@ def test_udp_and_tcp_may_share_a_number(describe: Describe) -> None:
     ("groups", "names"),
     [([], ["base"]), (["etcd", "zone_a"], ["base", "etcd"]), (["base"], ["base"]), (["Etcd"], ["base"])],
 )
-def test_placed(catalogue: Catalogue, groups: list[str], names: list[str]) -> None:
+def test_placed_returns_group_services_and_site_wide_services(
+    catalogue: Catalogue, groups: list[str], names: list[str]
+) -> None:
     assert [service.name for service in catalogue.placed(groups)] == names
 
 
-@pytest.mark.parametrize(("site", "there"), [({"etcd", "backup"}, True), ({"backup"}, False), (set(), False)])
-def test_what_is_everywhere_beside_another_service(describe: Describe, site: set[str], there: bool) -> None:
+@pytest.mark.parametrize(("site", "included"), [({"etcd", "backup"}, True), ({"backup"}, False), (set(), False)])
+def test_conditional_site_wide_service_requires_its_companion(
+    describe: Describe, site: set[str], included: bool
+) -> None:
     sender = BASE | {"everywhere": ["etcd"], "ports": {}}
     catalogue = services_catalogue.load([describe({"base": BASE, "etcd": ETCD, "sender": sender})])
-    assert [service.name for service in catalogue.carried((), site)] == ["base", *["sender"][: int(there)]]
+    assert [service.name for service in catalogue.carried((), site)] == ["base", *["sender"][: int(included)]]

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What `backup list` and `connect` print."""
+"""The output of `backup list` and `connect`."""
 
 from __future__ import annotations
 
@@ -14,34 +14,34 @@ from ansible_collections.holdfast.platform.plugins.plugin_utils._services import
 
 
 def merged(**hosts):
-    return backup_list.merge({host: {"redis": [asdict(one) for one in found]} for host, found in hosts.items()})
+    return backup_list.merge({host: {"redis": [asdict(entry) for entry in found]} for host, found in hosts.items()})
 
 
-def test_a_member_that_reads_a_repository_wins_over_one_that_cannot():
+def test_successful_repository_listing_overrides_another_members_error():
     found = merged(
         db1=[Repository("s1", "c", [Backup("aa", 60.5)]), Repository("s2", "c", error="refused")],
         db2=[Repository("s1", "c", error="refused")],
         db3=[Repository("", error="db3: no response")],
     )
-    assert [(one["repository"], len(one["backups"]), one["error"]) for one in found] == [
+    assert [(entry["repository"], len(entry["backups"]), entry["error"]) for entry in found] == [
         ("s1", 1, None),
         ("s2", 0, "refused"),
     ]
     assert "redis: s2: refused" in backup_list.lines(found, [], detailed=False)
 
 
-def test_a_service_whose_members_are_all_unreachable_is_not_left_out():
+def test_service_with_only_unreachable_members_is_listed_with_the_error():
     assert merged(db1=[Repository("", error="db1: no response")])[0]["error"] == "db1: no response"
 
 
 def test_a_restore_to_a_listed_time_selects_that_backup():
     times = {"aa": 60.5, "bb": 120.0}
     (found,) = merged(db1=[Repository("s1", "c", [Backup(*pair) for pair in times.items()])])
-    held = [restic.Copy("s1", *pair) for pair in times.items()]
-    assert [restic.choose(held, one["time"]).id for one in found["backups"]] == ["bb", "aa"]
+    backups = [restic.Copy("s1", *pair) for pair in times.items()]
+    assert [restic.choose(backups, entry["time"]).id for entry in found["backups"]] == ["bb", "aa"]
 
 
-def test_the_example_keeps_a_name_as_one_argument():
+def test_example_command_quotes_the_user_name_as_one_argument():
     user = "o'neil $(id) {port}"
     found = {
         "settings": {"vhosts": []},

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What a site declares of a cluster's content, and what is said of what can't be."""
+"""The Kubernetes objects generated from a site's variables, and the errors for invalid variables."""
 
 from __future__ import annotations
 
@@ -21,18 +21,18 @@ TAINT = {"key": "dedicated", "value": "data", "effect": "NoSchedule"}
 
 
 def content(**declared: Any) -> dict[str, Any]:
-    """What the filter makes of some of the role's variables."""
-    given = {"region": "north", "service_network": "10.96.0.0/16", "storage_classes": {"fast": {}}, **declared}
-    variables = {f"kubernetes_content_{name}": value for name, value in given.items()}
+    """Return the filter's result for the given role variables."""
+    settings = {"region": "north", "service_network": "10.96.0.0/16", "storage_classes": {"fast": {}}, **declared}
+    variables = {f"kubernetes_content_{name}": value for name, value in settings.items()}
     found: dict[str, Any] = FilterModule().filters()["kubernetes_content"](variables, HOSTS, POOLS)
     return found
 
 
 def objects(**declared: Any) -> dict[tuple[str, str], dict[str, Any]]:
-    return {(one["kind"], one["metadata"]["name"]): one for one in content(**declared)["objects"]}
+    return {(entry["kind"], entry["metadata"]["name"]): entry for entry in content(**declared)["objects"]}
 
 
-def test_nodes_are_where_the_site_says() -> None:
+def test_node_labels_identities_and_dns_address_come_from_the_site() -> None:
     found = content()
     assert found["nodes"]["db-b1"]["labels"] == {
         "topology.kubernetes.io/zone": "b",
@@ -43,7 +43,7 @@ def test_nodes_are_where_the_site_says() -> None:
     assert found["dns_address"] == "10.96.0.10"
 
 
-def test_a_node_goes_over_its_pool() -> None:
+def test_node_settings_override_pool_settings() -> None:
     pools = {"data": {"labels": {"disk": "ssd", "cpu": "8"}, "annotations": {"a": "1"}, "taints": [TAINT]}}
     nodes = {"db-b1": {"labels": {"disk": "nvme"}, "taints": [{**TAINT, "value": "this"}]}}
     found = content(pools=pools, nodes=nodes)["nodes"]
@@ -53,7 +53,7 @@ def test_a_node_goes_over_its_pool() -> None:
     assert found["app-a1"]["taints"] == []
 
 
-def test_a_namespace_is_closed_and_baseline() -> None:
+def test_namespace_defaults_to_deny_policy_and_baseline_pod_security() -> None:
     found = objects(namespaces={"shop": {}})
     assert found["Namespace", "shop"]["metadata"]["labels"] == {
         "pod-security.kubernetes.io/enforce": "baseline",
@@ -64,7 +64,7 @@ def test_a_namespace_is_closed_and_baseline() -> None:
     assert found["NetworkPolicy", "names"]["spec"]["policyTypes"] == ["Egress"]
 
 
-def test_what_a_namespace_declares() -> None:
+def test_namespace_settings_generate_the_matching_objects() -> None:
     shop = {
         "pod_security": {"enforce": "restricted"},
         "deny": False,
@@ -80,19 +80,24 @@ def test_what_a_namespace_declares() -> None:
     assert found["LimitRange", "containers"]["spec"]["limits"] == [{"type": "Container", "default": {"memory": "1Gi"}}]
     assert {name for kind, name in found if kind == "NetworkPolicy"} == {"web"}
     assert found["PodDisruptionBudget", "web"]["spec"]["maxUnavailable"] == 1
-    scaled = found["HorizontalPodAutoscaler", "web"]["spec"]
-    assert (scaled["scaleTargetRef"]["kind"], scaled["scaleTargetRef"]["name"]) == ("Deployment", "web")
-    shares = {one["resource"]["name"]: one["resource"]["target"]["averageUtilization"] for one in scaled["metrics"]}
-    assert (scaled["maxReplicas"], shares) == (4, {"cpu": 70, "memory": 80})
+    autoscaler = found["HorizontalPodAutoscaler", "web"]["spec"]
+    assert (autoscaler["scaleTargetRef"]["kind"], autoscaler["scaleTargetRef"]["name"]) == ("Deployment", "web")
+    utilization = {
+        entry["resource"]["name"]: entry["resource"]["target"]["averageUtilization"] for entry in autoscaler["metrics"]
+    }
+    assert (autoscaler["maxReplicas"], utilization) == (4, {"cpu": 70, "memory": 80})
     assert found["HorizontalPodAutoscaler", "jobs"]["spec"]["metrics"] == []
 
 
-def test_groups_have_a_role_in_one_namespace_or_in_all() -> None:
+def test_access_generates_role_bindings_and_cluster_role_bindings() -> None:
     found = objects(access={"view": ["developers"]}, namespaces={"shop": {"access": {"edit": ["sales", "work:sales"]}}})
-    here, all_over = found["RoleBinding", "site:edit"], found["ClusterRoleBinding", "site:view"]
-    assert (here["metadata"]["namespace"], here["roleRef"]["name"]) == ("shop", "edit")
-    assert [one["name"] for one in here["subjects"]] == ["sales", "work:sales"]
-    assert (all_over["roleRef"]["name"], all_over["subjects"][0]["name"]) == ("view", "developers")
+    role_binding, cluster_role_binding = found["RoleBinding", "site:edit"], found["ClusterRoleBinding", "site:view"]
+    assert (role_binding["metadata"]["namespace"], role_binding["roleRef"]["name"]) == ("shop", "edit")
+    assert [entry["name"] for entry in role_binding["subjects"]] == ["sales", "work:sales"]
+    assert (cluster_role_binding["roleRef"]["name"], cluster_role_binding["subjects"][0]["name"]) == (
+        "view",
+        "developers",
+    )
 
 
 @pytest.mark.parametrize(
@@ -140,14 +145,14 @@ def test_groups_have_a_role_in_one_namespace_or_in_all() -> None:
         ),
     ],
 )
-def test_what_is_wrong_is_named(declared: dict[str, Any], problem: str) -> None:
+def test_invalid_setting_is_reported_with_its_variable_name(declared: dict[str, Any], problem: str) -> None:
     with pytest.raises(AnsibleFilterError) as raised:
         content(**declared)
     assert problem in str(raised.value)
     assert "kubernetes_content_" in str(raised.value)
 
 
-def test_volumes_are_on_their_nodes() -> None:
+def test_local_volume_is_retained_and_pinned_to_its_node() -> None:
     volume = {"node": "db-b1", "path": "/srv/Volumes/1", "size": "10Gi", "class": "fast"}
     spec = objects(local_volumes=[volume])["PersistentVolume", "db-b1-srv-volumes-1"]["spec"]
     assert spec["local"] == {"path": "/srv/Volumes/1"}
@@ -156,9 +161,9 @@ def test_volumes_are_on_their_nodes() -> None:
     assert term["matchExpressions"][0]["values"] == ["db-b1"]
 
 
-def test_a_class_of_a_driver() -> None:
-    given = {"provisioner": "nfs.example.org", "parameters": {"server": "x"}, "expandable": True}
-    found = objects(storage_classes={"shared": given, "fast": {}})
+def test_reclaim_policy_is_delete_with_a_provisioner_and_retain_without() -> None:
+    settings = {"provisioner": "nfs.example.org", "parameters": {"server": "x"}, "expandable": True}
+    found = objects(storage_classes={"shared": settings, "fast": {}})
     assert found["StorageClass", "shared"]["reclaimPolicy"] == "Delete"
     assert found["StorageClass", "shared"]["parameters"] == {"server": "x"}
     assert found["StorageClass", "fast"]["provisioner"] == "kubernetes.io/no-provisioner"

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What there is to scrape, from descriptors and hosts."""
+"""Scrape jobs and alert rules derived from descriptors and hosts."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ from ansible_collections.holdfast.platform.plugins.plugin_utils._services import
 HOSTS = [{"name": "db1", "address": "10.0.1.11", "zone": "a", "fqdn": "db1.example.org"}]
 PORTS = {"web": {"number": 80}, "figures": {"number": 81}}
 LOGIN = {"user": "reader", "secret": "figures"}
-PLAIN = {
+DEFAULT_JOB = {
     "job": "shop", "service": "shop", "port": 81, "path": "/metrics", "params": {}, "scheme": "https",
     "server_name": "", "user": "", "secret": "", "ca": "", "hosts": HOSTS,
 }  # fmt: skip
@@ -27,13 +27,13 @@ PLAIN = {
     ("metrics", "overrides", "jobs"),
     [
         (None, {}, []),
-        ({"port": "figures"}, {}, [PLAIN]),
-        ({"port": "figures"}, {"shop": {"figures": 8081}}, [PLAIN | {"port": 8081}]),
+        ({"port": "figures"}, {}, [DEFAULT_JOB]),
+        ({"port": "figures"}, {"shop": {"figures": 8081}}, [DEFAULT_JOB | {"port": 8081}]),
         (
             {"port": "figures", "path": "/m", "scheme": "http", "server_name": "x.example.org", "login": LOGIN},
             {},
             [
-                PLAIN
+                DEFAULT_JOB
                 | {"path": "/m", "scheme": "http", "server_name": "x.example.org"}
                 | {"user": "reader", "secret": "shop/figures"}
             ],
@@ -41,16 +41,18 @@ PLAIN = {
         (
             {"port": "figures", "path": "/m?of=a&of=b", "login": {"secret": "figures"}},
             {},
-            [PLAIN | {"path": "/m", "params": {"of": ["a", "b"]}, "secret": "shop/figures"}],
+            [DEFAULT_JOB | {"path": "/m", "params": {"of": ["a", "b"]}, "secret": "shop/figures"}],
         ),
         (
             {"till": {"port": "web"}, "cellar": {"port": "figures"}},
             {},
-            [PLAIN | {"job": "shop/cellar"}, PLAIN | {"job": "shop/till", "port": 80}],
+            [DEFAULT_JOB | {"job": "shop/cellar"}, DEFAULT_JOB | {"job": "shop/till", "port": 80}],
         ),
     ],
 )
-def test_jobs(tmp_path: Path, metrics: Any, overrides: dict[str, dict[str, int]], jobs: list[dict[str, Any]]) -> None:
+def test_scrape_jobs_are_built_for_metrics_endpoints_with_hosts(
+    tmp_path: Path, metrics: Any, overrides: dict[str, dict[str, int]], jobs: list[dict[str, Any]]
+) -> None:
     descriptor = {"tier": "data", "kind": "stateless", "ports": PORTS, "secrets": {"figures": {}}, "verbs": ["main"]}
     file = tmp_path / "shop/meta/service.yml"
     file.parent.mkdir(parents=True)
@@ -61,7 +63,7 @@ def test_jobs(tmp_path: Path, metrics: Any, overrides: dict[str, dict[str, int]]
     assert services_metrics.jobs(catalogue, placed, lambda _: [], overrides) == []
 
 
-def test_rules(tmp_path: Path) -> None:
+def test_alert_rules_come_only_from_placed_services(tmp_path: Path) -> None:
     for name in ("shop", "till"):
         file = tmp_path / name / "meta/service.yml"
         file.parent.mkdir(parents=True)
@@ -81,12 +83,12 @@ def test_rules(tmp_path: Path) -> None:
         ("alerts.yml", "# groups:", []),
     ],
 )
-def test_forms_of_a_rule_file(tmp_path: Path, name: str, text: str, groups: list[Any]) -> None:
+def test_supported_rule_file_formats_are_loaded(tmp_path: Path, name: str, text: str, groups: list[Any]) -> None:
     (tmp_path / "shop/meta").mkdir(parents=True)
     (tmp_path / "shop/meta/service.yml").write_text("{tier: app, kind: stateless, verbs: [main]}", encoding="utf-8")
     (tmp_path / "shop/meta" / name).write_text(text, encoding="utf-8")
     assert services_metrics.rules(services_catalogue.load([tmp_path]).placed(["shop"])) == groups
 
 
-def test_prometheus_is_deployed_after_all_that_it_monitors() -> None:
+def test_prometheus_is_deployed_last() -> None:
     assert services_catalogue.load().plays("main")[-1].name == "prometheus"

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Which services a playbook has, by what the command line asks for."""
+"""Selection of a playbook's services from the command line."""
 
 from __future__ import annotations
 
@@ -28,12 +28,12 @@ CATALOGUE = catalogue.load()
         ("drill", ["postgresql"], ["{{ drill_group | default('pool_spare') }}"]),
     ],
 )
-def test_only_what_is_asked_for(verb: str, tags: list[str], hosts: list[str]) -> None:
+def test_service_tags_select_only_the_plays_of_those_services(verb: str, tags: list[str], hosts: list[str]) -> None:
     assert [play["hosts"] for play in yaml.safe_load(services_plays.text(verb, CATALOGUE, tags))] == hosts
 
 
 @pytest.mark.parametrize("tags", [(), ["all"], ["never"], ["redis", "mine"]])
-def test_any_other_tag_may_be_anywhere(tags: list[str]) -> None:
+def test_all_plays_are_kept_unless_every_tag_is_a_service(tags: list[str]) -> None:
     assert services_plays.text("main", CATALOGUE, tags) == services_plays.text("main", CATALOGUE)
 
 
@@ -45,35 +45,35 @@ def test_any_other_tag_may_be_anywhere(tags: list[str]) -> None:
         ("upgrade", "", "known: consul, consul_agent, "),
     ],
 )
-def test_a_service_that_can_not_be_meant_is_refused(verb: str, tag: str, fix: str) -> None:
+def test_tag_that_names_no_service_with_the_operation_is_rejected(verb: str, tag: str, fix: str) -> None:
     with pytest.raises(CatalogueError, match=f"--tags.*no service that has the verb {verb}; {re.escape(fix)}"):
         services_plays.text(verb, CATALOGUE, [tag])
 
 
-def test_a_restore_needs_its_service_named():
+def test_restore_requires_an_explicit_service():
     with pytest.raises(CatalogueError, match=r"never.*would restore every service; name the service: consul, "):
         services_plays.text("restore", CATALOGUE, ["never"])
     plays = yaml.safe_load(services_plays.text("restore", CATALOGUE, ["never", "redis"]))
     assert [play["hosts"] for play in plays] == ["redis"]
 
 
-def test_a_group_that_nobody_has_gets_no_play() -> None:
-    """An ordinary inventory has none for what it does not use, and none for what is everywhere."""
+def test_service_without_an_inventory_group_gets_no_play() -> None:
+    """An ordinary inventory has no groups for unused services or for services that run on every host."""
     plays = yaml.safe_load(services_plays.text("main", CATALOGUE, groups=["all", "etcd"]))
     assert [play["name"] for play in plays] == ["Base", "Etcd", "Credentials", "Node exporter"]
 
 
 @pytest.mark.ansible
-def test_a_removal_passes_over_clusters_without_the_host(tmp_path: Path) -> None:
-    """In an ordinary inventory as well, which has no group for what it does not use."""
+def test_removal_skips_clusters_that_do_not_contain_the_host(tmp_path: Path) -> None:
+    """This also holds for an ordinary inventory, which has no groups for unused services."""
     hosts = {group: {"hosts": {f"{group}1": None}} for group in ("etcd", "redis", "kubernetes")}
     plays = yaml.safe_load(services_plays.text("remove", CATALOGUE, groups=hosts))
-    passes = {play["name"]: f"{{{{ {play['tasks'][0]['when']} }}}}" for play in plays}
-    known = shown(tmp_path, "base", {"all": {"children": hosts}}, passes, remove_host="redis1")
-    assert known == {"Redis": False, "Kubernetes control planes": True, "Etcd": True}
+    skip_conditions = {play["name"]: f"{{{{ {play['tasks'][0]['when']} }}}}" for play in plays}
+    skipped = shown(tmp_path, "base", {"all": {"children": hosts}}, skip_conditions, remove_host="redis1")
+    assert skipped == {"Redis": False, "Kubernetes control planes": True, "Etcd": True}
 
 
-def test_a_rotation_goes_through_all_services() -> None:
+def test_rotation_includes_all_services_regardless_of_tags() -> None:
     assert services_plays.text("rotate", CATALOGUE, ["redis"]) == services_plays.text("rotate", CATALOGUE)
 
 
@@ -85,19 +85,19 @@ def test_a_rotation_goes_through_all_services() -> None:
         ("upgrade", ["kubernetes"], [["kubernetes"], ["kubernetes"]]),
     ],
 )
-def test_the_variable_selects_plays_that_need_no_tag(verb, value, tags):
+def test_site_service_selects_plays_without_requiring_a_tag(verb, value, tags):
     text = services_plays.text(verb, CATALOGUE, ["all"], chosen=services_plays.selected(value, CATALOGUE, verb))
     assert [play["tags"] for play in yaml.safe_load(text)] == tags
 
 
 @pytest.mark.parametrize(("verb", "value"), [("restore", "all"), ("restore", "nginx"), ("main", "postgres")])
-def test_the_variable_names_services_that_have_the_operation(verb, value):
+def test_site_service_rejects_unsupported_services_and_restore_of_all(verb, value):
     with pytest.raises(CatalogueError, match="site_service"):
         services_plays.selected(value, CATALOGUE, verb)
 
 
 @pytest.mark.parametrize("value", [None, "", " , "])
-def test_an_empty_variable_restores_nothing(value):
+def test_empty_site_service_restores_nothing(value):
     text = services_plays.text(
         "restore", CATALOGUE, ["all"], chosen=services_plays.selected(value, CATALOGUE, "restore")
     )

@@ -11,7 +11,7 @@ from ansible_collections.holdfast.platform.plugins.plugin_utils._site.duration i
 
 
 @pytest.mark.parametrize(
-    ("text", "span"),
+    ("text", "duration"),
     [
         ("45s", timedelta(seconds=45)),
         ("30m", timedelta(minutes=30)),
@@ -19,18 +19,18 @@ from ansible_collections.holdfast.platform.plugins.plugin_utils._site.duration i
         ("90d", timedelta(days=90)),
     ],
 )
-def test_both_ways(text: str, span: timedelta) -> None:
-    assert parse_duration(text) == span
-    assert format_duration(span) == text
+def test_duration_round_trips_through_parse_and_format(text: str, duration: timedelta) -> None:
+    assert parse_duration(text) == duration
+    assert format_duration(duration) == text
 
 
-def test_the_largest_unit_is_written() -> None:
+def test_duration_is_formatted_in_the_largest_exact_unit_up_to_days() -> None:
     assert parse_duration("2w") == timedelta(days=14)
     assert format_duration(timedelta(days=14)) == "14d"
     assert format_duration(timedelta(seconds=5400)) == "90m"
 
 
 @pytest.mark.parametrize("text", ["", "90", "d", "0d", "-1d", "1.5h", "90 d", "90D", "1d2h", "9" * 20 + "d"])
-def test_errors(text: str) -> None:
+def test_invalid_duration_is_rejected(text: str) -> None:
     with pytest.raises(ValueError, match="span of time"):
         parse_duration(text)

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Flows laid over an inventory: who may connect to what."""
+"""Flows resolved against an inventory: which sources may connect to which ports."""
 
 from __future__ import annotations
 
@@ -69,7 +69,7 @@ store:
 
 @dataclass
 class Peers:
-    """An inventory of constants."""
+    """A fake inventory with fixed values."""
 
     groups: dict[str, list[str]] = field(default_factory=dict)
     tiers: dict[str, list[str]] = field(default_factory=dict)
@@ -136,7 +136,9 @@ def catalogue(tmp_path_factory: pytest.TempPathFactory) -> Catalogue:
         ("everyone", "log", ("10.0.1.11", "10.0.1.12", "10.0.2.11", *OPS, "10.0.10.11")),
     ],
 )
-def test_sources(catalogue: Catalogue, service: str, port: str, sources: tuple[str, ...]) -> None:
+def test_sources_of_a_port_resolve_to_sorted_addresses(
+    catalogue: Catalogue, service: str, port: str, sources: tuple[str, ...]
+) -> None:
     assert site_flows.sources(catalogue, PEERS, service, port) == sources
 
 
@@ -147,7 +149,9 @@ def test_sources(catalogue: Catalogue, service: str, port: str, sources: tuple[s
         ("etcd", "peers", "unknown port; did you mean 'peer'?"),
     ],
 )
-def test_sources_of_nothing(catalogue: Catalogue, service: str, port: str, message: str) -> None:
+def test_sources_rejects_an_unknown_service_or_port(
+    catalogue: Catalogue, service: str, port: str, message: str
+) -> None:
     with pytest.raises(CatalogueError) as caught:
         site_flows.sources(catalogue, PEERS, service, port)
     assert message in str(caught.value)
@@ -181,13 +185,13 @@ SSH = Inbound("base", "ssh", 22, "tcp", ("10.0.9.6", "192.0.2.0/24"))
         ),
     ],
 )
-def test_inbound(
+def test_inbound_flows_follow_host_groups_and_port_overrides(
     catalogue: Catalogue, groups: list[str], overrides: dict[str, dict[str, int]], flows: list[Inbound]
 ) -> None:
     assert site_flows.inbound(catalogue, PEERS, catalogue.placed(groups), overrides) == flows
 
 
-def test_services_come_in_the_order_of_their_start(catalogue: Catalogue) -> None:
+def test_inbound_flows_are_listed_in_service_start_order(catalogue: Catalogue) -> None:
     found = site_flows.inbound(catalogue, PEERS, catalogue.placed(["alerts", "etcd", "time"]), {})
     assert list(dict.fromkeys(flow.service for flow in found)) == ["base", "etcd", "alerts", "time"]
 
@@ -200,7 +204,9 @@ def test_services_come_in_the_order_of_their_start(catalogue: Catalogue) -> None
         ({"etc": {"client": 1}}, "site_ports.etc: unknown service; did you mean 'etcd'?"),
     ],
 )
-def test_inbound_refuses(catalogue: Catalogue, overrides: dict[str, dict[str, int]], message: str) -> None:
+def test_inbound_rejects_conflicting_or_unknown_port_overrides(
+    catalogue: Catalogue, overrides: dict[str, dict[str, int]], message: str
+) -> None:
     with pytest.raises(CatalogueError) as caught:
         site_flows.inbound(catalogue, PEERS, catalogue.placed(["etcd"]), overrides)
     assert message in str(caught.value)

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Variables as people write them. tests/unit/house drives the specifications of all roles through the same piece."""
+"""Coercion and validation of user variables. tests/unit/house runs the specs of all roles through the same code."""
 
 from __future__ import annotations
 
@@ -27,7 +27,7 @@ FLOWS = {"type": "list", "elements": "dict", "options": {"port": {"type": "int"}
 
 
 @pytest.mark.parametrize(
-    ("written", "option", "value"),
+    ("yaml_text", "option", "value"),
     [
         ("no", {"type": "bool"}, False),
         ("'NO'", {"type": "bool"}, False),
@@ -48,13 +48,13 @@ FLOWS = {"type": "list", "elements": "dict", "options": {"port": {"type": "int"}
         ("20gib", {"type": "bytes"}, "20G"),
         ("500", {"type": "bytes"}, "500"),
         ("", {"type": "str"}, ""),
-        ("' a '", {"type": "str"}, " a "),  # a text stays as it is
+        ("' a '", {"type": "str"}, " a "),  # a string is not trimmed
         ("2026-11-21 14:03:00", {"type": "str"}, "2026-11-21 14:03:00"),
         ("a", {"type": "list", "elements": "str"}, ["a"]),
         ("'a, b,c '", {"type": "list", "elements": "str"}, ["a", "b", "c"]),
         ("a,b", {"type": "list", "elements": "str", "no_log": True}, ["a,b"]),
         ("7", {"type": "list", "elements": "str"}, ["7"]),
-        ("'[\"a\", b]'", {"type": "list", "elements": "str"}, ["a", "b"]),  # of a command line
+        ("'[\"a\", b]'", {"type": "list", "elements": "str"}, ["a", "b"]),  # from the command line
         ("'[::1]:53, [::2]:53'", {"type": "list", "elements": "str"}, ["[::1]:53", "[::2]:53"]),
         ("'[{\"port\": 80}]'", FLOWS, [{"port": 80}]),
         ("'{\"a\": 1}'", {"type": "dict"}, {"a": 1}),
@@ -63,23 +63,23 @@ FLOWS = {"type": "list", "elements": "dict", "options": {"port": {"type": "int"}
         ("''", {"type": "list", "elements": "str"}, []),
         ("", {"type": "dict"}, {}),
         ("[{port: '80', sources: 10.0.0.1, x: no}]", FLOWS, [{"port": 80, "sources": ["10.0.0.1"], "x": False}]),
-        ("'{{ x }}'", {"type": "bool"}, "{{ x }}"),  # a run will know
+        ("'{{ x }}'", {"type": "bool"}, "{{ x }}"),  # evaluated at run time
         ("'{{ x }}'", FLOWS, "{{ x }}"),
         ("['{{ x }}', b]", {"type": "list", "elements": "int", "no_log": True}, UnfitError),
     ],
 )
-def test_what_is_taken(written: str, option: dict[str, Any], value: Any) -> None:
-    given = yaml.safe_load(written)
+def test_value_is_coerced_to_the_option_type(yaml_text: str, option: dict[str, Any], value: Any) -> None:
+    parsed = yaml.safe_load(yaml_text)
     if value is UnfitError:
         with pytest.raises(UnfitError):
-            shaped(given, option, "x")
+            shaped(parsed, option, "x")
     else:
-        made = shaped(given, option, "x")
-        assert (made, made is value or isinstance(made, type(value))) == (value, True)
+        result = shaped(parsed, option, "x")
+        assert (result, result is value or isinstance(result, type(value))) == (value, True)
 
 
 @pytest.mark.parametrize(
-    ("variable", "value", "said"),
+    ("variable", "value", "message"),
     [
         ("base_audit", "maybe", 'base_audit ("maybe"): neither true nor false; write true or false'),
         ("base_audit", None, "base_audit: neither true nor false"),
@@ -99,21 +99,21 @@ def test_what_is_taken(written: str, option: dict[str, Any], value: Any) -> None
         ("base_firewall_flows", "tcp/80", "must be a list; write each item on a line of its own"),
         ("base_time_servers", {"a": 1}, "must be a list"),
         ("base_users", ["ann"], "must be a mapping; write names and values"),
-        ("etcd_members", ["db1"], "etcd_members[0]: must be a mapping"),  # free settings may hold a password
+        ("etcd_members", ["db1"], "etcd_members[0]: must be a mapping"),  # free-form settings may contain a password
         ("kong_plugins", "hunter2", "kong_plugins: must be a mapping"),
-        ("redis_replica_password", ["hunter2"], "redis_replica_password: must be a text"),  # and no value
+        ("redis_replica_password", ["hunter2"], "redis_replica_password: must be a text"),  # the value is not shown
     ],
 )
-def test_what_is_refused(variable: str, value: Any, said: str) -> None:
+def test_invalid_value_is_reported_without_leaking_secrets(variable: str, value: Any, message: str) -> None:
     variables = {variable: value}
     [problem] = arrange(variables, "all.yml")
-    assert said in str(problem)
+    assert message in str(problem)
     assert "hunter2" not in str(problem)
     assert variables == {variable: value}
 
 
 @pytest.mark.parametrize(
-    ("variable", "entry", "made"),
+    ("variable", "entry", "result"),
     [
         ("base_users", "{sudo: 'no', keys: ssh-ed25519 A}", {"sudo": False, "keys": ["ssh-ed25519 A"]}),
         (
@@ -136,17 +136,17 @@ def test_what_is_refused(variable: str, value: Any, said: str) -> None:
         ("postgresql_roles", "{password: [hunter2]}", "postgresql_roles.x.password: must be a text"),
     ],
 )
-def test_entries_by_name(variable: str, entry: str, made: Any) -> None:
+def test_entries_of_a_mapping_are_coerced_or_reported(variable: str, entry: str, result: Any) -> None:
     variables = {variable: {"x": yaml.safe_load(entry)}}
     problems = [str(problem) for problem in arrange(variables, "all.yml")]
     if problems:
-        assert isinstance(made, str)
-        assert problems[0].startswith(f"all.yml: {made}")
+        assert isinstance(result, str)
+        assert problems[0].startswith(f"all.yml: {result}")
     else:
-        assert variables == {variable: {"x": made}}
+        assert variables == {variable: {"x": result}}
 
 
-def test_others_variables_stay_as_they_are() -> None:
+def test_non_role_variables_are_unchanged_and_reserved_ones_reported() -> None:
     variables = {"kubernetes_x": "no", "app": "a,b", "zone": "a", 5: "no", "_": 1}
     assert list(arrange(variables, "all.yml")) == []
     assert variables == {"kubernetes_x": "no", "app": "a,b", "zone": "a", 5: "no", "_": 1}
@@ -157,7 +157,7 @@ def test_others_variables_stay_as_they_are() -> None:
     ("variable", "kind"),
     [("kubernetes_node_pull", "bool"), ("kubernetes_api_names", "list"), ("kubernetes_node_none", None), ("x", None)],
 )
-def test_whose_variable_it_is(variable: str, kind: str | None) -> None:
+def test_option_of_finds_the_role_option_for_a_variable(variable: str, kind: str | None) -> None:
     option = option_of(variable)
     assert (option and option["type"]) == kind
 
@@ -166,42 +166,46 @@ def test_whose_variable_it_is(variable: str, kind: str | None) -> None:
     ("value", "items"),
     [(["a,b"], ["a,b"]), (("a",), ["a"]), ("a,b", ["a", "b"]), ("a b", ["a b"]), (" ", []), (None, []), (5, [5])],
 )
-def test_listed(value: Any, items: list[Any]) -> None:
+def test_listed_converts_a_value_to_a_list(value: Any, items: list[Any]) -> None:
     assert listed(value) == items
 
 
-def test_a_date_is_no_secret_of_a_run() -> None:
+def test_datetime_is_coerced_to_a_string() -> None:
     assert shaped(datetime(2026, 11, 21, 14, 3), {"type": "str"}, "x") == "2026-11-21 14:03:00"  # noqa: DTZ001
 
 
 @pytest.mark.parametrize(
-    ("text", "encoding", "said"),
+    ("text", "encoding", "message"),
     [
-        pytest.param("base_audit: no\r\n", "utf-8-sig", [], id="an editor on Windows"),
+        pytest.param("base_audit: no\r\n", "utf-8-sig", [], id="BOM and CRLF"),
         pytest.param("", "utf-8", [], id="empty"),
         pytest.param("base_audit: no", "utf-16", "line 1: is not UTF-8; save the file as UTF-8", id="UTF-16"),
-        pytest.param("a: 1\n# Gebäude", "cp1252", "line 2: is not UTF-8", id="an older editor"),
-        pytest.param("base_users:\n\tann: {}\n", "utf-8", "line 2: no valid YAML: begins with a tab", id="a tab"),
+        pytest.param("a: 1\n# Gebäude", "cp1252", "line 2: is not UTF-8", id="cp1252"),
+        pytest.param(
+            "base_users:\n\tann: {}\n", "utf-8", "line 2: no valid YAML: begins with a tab", id="tab indentation"
+        ),
         pytest.param(
             "a:\N{NO-BREAK SPACE}1\nb: 2\n",
             "utf-8",
             "line 2: no valid YAML: here or in the line before stands a non-breaking space",
-            id="from a web page",
+            id="non-breaking space",
         ),
-        pytest.param("base_audit: !vault |\n  x\n", "utf-8", [], id="a vaulted value"),
-        pytest.param("base_ssh_rot: no", "utf-8", ["base_ssh_rot: did you mean base_ssh_root?"], id="a slip"),
-        pytest.param("Base_Users: {}", "utf-8", ["Base_Users: did you mean base_users?"], id="another case"),
-        pytest.param("redis_exporter_x: 1\napp: 2\n5: 3", "utf-8", [], id="somebody's own"),
+        pytest.param("base_audit: !vault |\n  x\n", "utf-8", [], id="vaulted value"),
+        pytest.param("base_ssh_rot: no", "utf-8", ["base_ssh_rot: did you mean base_ssh_root?"], id="typo"),
+        pytest.param("Base_Users: {}", "utf-8", ["Base_Users: did you mean base_users?"], id="wrong letter case"),
+        pytest.param("redis_exporter_x: 1\napp: 2\n5: 3", "utf-8", [], id="user-defined variables"),
     ],
 )
-def test_files_of_variables(tmp_path: Path, text: str, encoding: str, said: str | list[str]) -> None:
-    """Ansible tells neither file nor line of one that it can't read."""
+def test_variable_files_are_checked_for_encoding_syntax_and_typos(
+    tmp_path: Path, text: str, encoding: str, message: str | list[str]
+) -> None:
+    """Ansible itself reports neither the file nor the line when it cannot read a variable file."""
     file = tmp_path / "group_vars/all.yml"
     file.parent.mkdir()
     file.write_bytes(text.encode(encoding))
-    if isinstance(said, str):
+    if isinstance(message, str):
         with pytest.raises(InvalidError) as caught:
             variable_files.check(tmp_path, DataLoader(), ())
-        assert str(caught.value).startswith(f"{file}: {said}")
+        assert str(caught.value).startswith(f"{file}: {message}")
     else:
-        assert variable_files.check(tmp_path, DataLoader(), ()) == [f"{file}: {slip}" for slip in said]
+        assert variable_files.check(tmp_path, DataLoader(), ()) == [f"{file}: {warning}" for warning in message]

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What lookups read of an inventory, in Ansible's own inventory and variables."""
+"""The inventory view that lookups use, tested with Ansible's real inventory and variable managers."""
 
 from __future__ import annotations
 
@@ -23,9 +23,9 @@ from ansible_collections.holdfast.platform.plugins.plugin_utils._services import
 from ansible_collections.holdfast.platform.plugins.plugin_utils._services.catalogue import Catalogue
 from ansible_collections.holdfast.platform.plugins.plugin_utils._site.inventory import Inventory, InventoryError
 
-Open = Callable[..., Inventory]
+LoadInventory = Callable[..., Inventory]
 
-BY_HAND = """
+ORDINARY_INVENTORY = """
 all:
   vars: {site_domain: north.example.org, site_admin: 192.0.2.7}
   hosts:
@@ -37,7 +37,7 @@ all:
     racks: {children: {b: {hosts: {db2: {}}, vars: {zone: b}}}}
 """
 
-PLANNED = """
+SITE_FILE = """
 plugin: holdfast.platform.site
 name: north
 domain: north.example.org
@@ -63,8 +63,8 @@ def catalogue() -> Catalogue:
 
 
 @pytest.fixture
-def opened(tmp_path: Path) -> Open:
-    """Write an inventory, read it, and see it as one of its hosts does."""
+def load_inventory(tmp_path: Path) -> LoadInventory:
+    """Write an inventory, parse it, and return the view from one of its hosts."""
 
     def read(text: str, host: str, file: str = "hosts.yml", facts: Any = None) -> Inventory:
         path, loader = tmp_path / file, DataLoader()
@@ -74,17 +74,19 @@ def opened(tmp_path: Path) -> Open:
         reader.parse(manager._inventory, loader, str(path))
         manager._inventory.reconcile_inventory()
         variables = VariableManager(loader=loader, inventory=manager)
-        for liar, said in (facts or {}).items():
-            variables.set_host_facts(liar, said)
+        for fact_host, reported in (facts or {}).items():
+            variables.set_host_facts(fact_host, reported)
         HostVars(inventory=manager, variable_manager=variables, loader=loader)
-        seen: dict[str, Any] = variables.get_vars(host=manager.get_host(host))
-        return Inventory(seen, Templar(loader=loader, variables=seen))
+        host_variables: dict[str, Any] = variables.get_vars(host=manager.get_host(host))
+        return Inventory(host_variables, Templar(loader=loader, variables=host_variables))
 
     return read
 
 
-def test_by_hand(opened: Open, catalogue: Catalogue) -> None:
-    inventory = opened(BY_HAND, "db1")
+def test_ordinary_inventory_provides_hosts_tiers_and_settings(
+    load_inventory: LoadInventory, catalogue: Catalogue
+) -> None:
+    inventory = load_inventory(ORDINARY_INVENTORY, "db1")
     db1 = {"name": "db1", "address": "10.0.1.11", "zone": "a", "fqdn": "db1.north.example.org"}
     db2 = {"name": "db2", "address": "10.0.2.11", "zone": "b", "fqdn": "db2.north.example.org"}
     other = {"name": "10.0.3.9", "address": "10.0.3.9", "zone": "c", "fqdn": "10.0.3.9.north.example.org"}
@@ -103,8 +105,8 @@ def test_by_hand(opened: Open, catalogue: Catalogue) -> None:
     assert inventory.groups_of_host() == ["etcd"]
 
 
-def test_planned(opened: Open, catalogue: Catalogue) -> None:
-    inventory = opened(PLANNED, "db1", "site.yml")
+def test_site_file_provides_hosts_tiers_and_settings(load_inventory: LoadInventory, catalogue: Catalogue) -> None:
+    inventory = load_inventory(SITE_FILE, "db1", "site.yml")
     assert inventory.hosts("etcd", catalogue) == [
         {"name": "db1", "address": "10.0.1.11", "zone": "a", "fqdn": "db1.north.example.org"},
         {"name": "db2", "address": "10.0.2.11", "zone": "b", "fqdn": "db2.north.example.org"},
@@ -119,34 +121,38 @@ def test_planned(opened: Open, catalogue: Catalogue) -> None:
     assert set(inventory.groups_of_host()) == {*everywhere, "etcd", "pool_data", "tier_data", "zone_a"}
 
 
-def test_who_has_a_file_with_a_secret(opened: Open) -> None:
+def test_holders_are_the_hosts_with_a_credentials_file_for_the_secret(load_inventory: LoadInventory) -> None:
     files = "vars: {credentials_files: [{secret: \"{{ 'redis' }}/shop\", path: /x}]}"
-    inventory = opened(BY_HAND.replace("zone: b}", f"zone: b, {files.removeprefix('vars: {')}"), "db1")
+    inventory = load_inventory(
+        ORDINARY_INVENTORY.replace("zone: b}", f"zone: b, {files.removeprefix('vars: {')}"), "db1"
+    )
     assert inventory.holders(["redis/shop"]) == ["10.0.2.11"]
     assert inventory.holders(["redis/other"]) == inventory.holders([]) == []
 
 
-def test_a_setting_of_a_service_is_that_of_its_hosts(opened: Open) -> None:
-    inventory = opened(BY_HAND.replace("db1: {}}", "db1: {}}, vars: {etcd_x: \"{{ 'y' }}\"}"), "10.0.3.9")
+def test_service_setting_is_read_from_the_hosts_of_the_service(load_inventory: LoadInventory) -> None:
+    inventory = load_inventory(
+        ORDINARY_INVENTORY.replace("db1: {}}", "db1: {}}, vars: {etcd_x: \"{{ 'y' }}\"}"), "10.0.3.9"
+    )
     assert inventory.setting("etcd_x", "") == ""
     assert inventory.setting_of("etcd", "etcd_x", "") == "y"
     assert inventory.setting_of("etcd", "etcd_z", "none") == inventory.setting_of("redis", "etcd_x", "none") == "none"
 
 
-def test_full_names(opened: Open, catalogue: Catalogue) -> None:
+def test_fully_qualified_host_name_gets_no_domain_suffix(load_inventory: LoadInventory, catalogue: Catalogue) -> None:
     hosts = "hosts: {db1.example.com: {address: 10.0.0.1, zone: a}}"
-    inventory = opened(f"all: {{vars: {{site_domain: example.org}}, {hosts}}}", "db1.example.com")
+    inventory = load_inventory(f"all: {{vars: {{site_domain: example.org}}, {hosts}}}", "db1.example.com")
     assert [host["fqdn"] for host in inventory.hosts("all", catalogue)] == ["db1.example.com"]
 
 
-def test_no_domain(opened: Open, catalogue: Catalogue) -> None:
-    inventory = opened("all: {hosts: {db1: {address: 10.0.0.1, zone: a}}}", "db1")
+def test_site_domain_and_site_admin_are_optional(load_inventory: LoadInventory, catalogue: Catalogue) -> None:
+    inventory = load_inventory("all: {hosts: {db1: {address: 10.0.0.1, zone: a}}}", "db1")
     assert inventory.hosts("all", catalogue) == [{"name": "db1", "address": "10.0.0.1", "zone": "a", "fqdn": "db1"}]
     assert inventory.admin() == []
 
 
 @pytest.mark.parametrize(
-    ("text", "ask", "message"),
+    ("text", "group", "message"),
     [
         ("all: {hosts: {db1: {address: 10.0.0.1}}}", "all", "hosts.db1.zone: missing; set the variable `zone` of db1"),
         (
@@ -167,28 +173,32 @@ def test_no_domain(opened: Open, catalogue: Catalogue) -> None:
         ("all: {hosts: {db1: {}}, children: {etcd: {}}}", "etdc", "no such group or service; did you mean 'etcd'?"),
     ],
 )
-def test_what_is_missing(opened: Open, catalogue: Catalogue, text: str, ask: str, message: str) -> None:
+def test_missing_or_invalid_zone_address_or_group_is_reported(
+    load_inventory: LoadInventory, catalogue: Catalogue, text: str, group: str, message: str
+) -> None:
     with pytest.raises(InventoryError) as caught:
-        opened(text, "db1").hosts(ask, catalogue)
+        load_inventory(text, "db1").hosts(group, catalogue)
     assert message in str(caught.value)
 
 
 @pytest.mark.parametrize(
-    ("admin", "said"),
+    ("admin", "reported"),
     [
         ("nobody", "neither an address nor a network; write 10.0.0.5 or 10.0.0.0/24"),
         ("10.0.0.1/24", "an address within a network, not the network; write 10.0.0.0/24"),
         ("300.1.1.1", "neither an address nor a network"),
     ],
 )
-def test_admin_that_is_no_network(opened: Open, admin: str, said: str) -> None:
-    with pytest.raises(InventoryError, match=said):
-        opened(f"all: {{hosts: {{db1: {{}}}}, vars: {{site_admin: [192.0.2.7, {admin}]}}}}", "db1").admin()
+def test_invalid_site_admin_network_is_rejected(load_inventory: LoadInventory, admin: str, reported: str) -> None:
+    with pytest.raises(InventoryError, match=reported):
+        load_inventory(f"all: {{hosts: {{db1: {{}}}}, vars: {{site_admin: [192.0.2.7, {admin}]}}}}", "db1").admin()
 
 
-def test_what_people_write(opened: Open, catalogue: Catalogue) -> None:
-    """Zones that are numbers, and texts where an INI file has no lists."""
-    inventory = opened(
+def test_numeric_zones_and_string_lists_and_ports_are_coerced(
+    load_inventory: LoadInventory, catalogue: Catalogue
+) -> None:
+    """Zones may be numbers, and lists may be strings because an INI file has no lists."""
+    inventory = load_inventory(
         "all: {hosts: {db1: {address: 10.0.0.1, zone: 0}}, vars: {site_admin: '10.0.0.0/31, 192.0.2.7', "
         "site_ports: {etcd: {client: '10001'}}}}",
         "db1",
@@ -199,43 +209,56 @@ def test_what_people_write(opened: Open, catalogue: Catalogue) -> None:
 
 
 @pytest.mark.parametrize(
-    ("ports", "said"),
+    ("ports", "reported"),
     [
         ("{postgresql: 10000}", r"site_ports.postgresql \(10000\): must be a mapping; write names and values"),
         ("10000", "site_ports .10000.: must be a mapping"),
         ("{etcd: {client: http}}", "site_ports.etcd.client .*: not a whole number"),
     ],
 )
-def test_ports_in_another_form(opened: Open, ports: str, said: str) -> None:
-    with pytest.raises(InventoryError, match=said):
-        opened(f"all: {{hosts: {{db1: {{}}}}, vars: {{site_ports: {ports}}}}}", "db1").overrides()
+def test_malformed_site_ports_is_rejected(load_inventory: LoadInventory, ports: str, reported: str) -> None:
+    with pytest.raises(InventoryError, match=reported):
+        load_inventory(f"all: {{hosts: {{db1: {{}}}}, vars: {{site_ports: {ports}}}}}", "db1").overrides()
 
 
 @pytest.mark.parametrize(
-    ("injected", "facts", "said"),
+    ("injected", "facts", "reported"),
     [
-        pytest.param(True, {"db1": {"address": "10.0.2.11"}}, "db1 reports address as facts", id="its own address"),
-        pytest.param(True, {"db2": {"zone": "a"}}, "db2 reports zone as facts", id="another host lies"),
-        pytest.param(True, {"db1": {"etcd_members": [], "services": {}}}, "db1 reports etcd_members", id="a role's"),
-        pytest.param(True, {"db1": {"ansible_hostname": "db1", "services": {}}}, "", id="honest ones"),
-        pytest.param(False, {"db1": {"address": "10.0.2.11", "zone": "b"}}, "", id="facts are no variables"),
+        pytest.param(
+            True, {"db1": {"address": "10.0.2.11"}}, "db1 reports address as facts", id="host reports its own address"
+        ),
+        pytest.param(True, {"db2": {"zone": "a"}}, "db2 reports zone as facts", id="another host reports its zone"),
+        pytest.param(
+            True,
+            {"db1": {"etcd_members": [], "services": {}}},
+            "db1 reports etcd_members",
+            id="host reports a role variable",
+        ),
+        pytest.param(True, {"db1": {"ansible_hostname": "db1", "services": {}}}, "", id="harmless facts"),
+        pytest.param(False, {"db1": {"address": "10.0.2.11", "zone": "b"}}, "", id="fact injection disabled"),
     ],
 )
-def test_a_host_does_not_decide_the_sites_settings(
-    opened: Open, catalogue: Catalogue, monkeypatch: pytest.MonkeyPatch, *, injected: bool, facts: Any, said: str
+def test_host_facts_cannot_override_site_settings(
+    load_inventory: LoadInventory,
+    catalogue: Catalogue,
+    monkeypatch: pytest.MonkeyPatch,
+    *,
+    injected: bool,
+    facts: Any,
+    reported: str,
 ) -> None:
     for setting in ("ansible.constants.INJECT_FACTS_AS_VARS", "ansible.vars.manager._INJECT_FACTS"):
-        monkeypatch.setattr(setting, injected, raising=False)  # the latter from core 2.21 on
-    monkeypatch.setenv("ANSIBLE_INJECT_FACT_VARS", str(injected))  # core 2.20 asks each time
-    if said:
-        with pytest.raises(AnsibleError, match=said):
-            opened(BY_HAND, "db1", facts=facts).hosts("etcd", catalogue)
+        monkeypatch.setattr(setting, injected, raising=False)  # the second one exists since core 2.21
+    monkeypatch.setenv("ANSIBLE_INJECT_FACT_VARS", str(injected))  # core 2.20 reads the setting each time
+    if reported:
+        with pytest.raises(AnsibleError, match=reported):
+            load_inventory(ORDINARY_INVENTORY, "db1", facts=facts).hosts("etcd", catalogue)
     else:
-        found = opened(BY_HAND, "db1", facts=facts).hosts("etcd", catalogue)
+        found = load_inventory(ORDINARY_INVENTORY, "db1", facts=facts).hosts("etcd", catalogue)
         assert [(host["address"], host["zone"]) for host in found] == [("10.0.1.11", "a"), ("10.0.2.11", "b")]
 
 
-def test_a_cluster_member_needs_an_ipv4_address(opened, catalogue):
-    inventory = opened(BY_HAND.replace("10.0.1.11", "'fd00:22::11'"), "db1")
+def test_a_cluster_member_needs_an_ipv4_address(load_inventory, catalogue):
+    inventory = load_inventory(ORDINARY_INVENTORY.replace("10.0.1.11", "'fd00:22::11'"), "db1")
     with pytest.raises(InventoryError, match=r"hosts.db1.address .*: members of etcd need an IPv4 address"):
         inventory.hosts("etcd", catalogue)

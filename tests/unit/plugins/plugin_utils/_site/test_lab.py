@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Which lab is meant, and what its hosts are told."""
+"""Selection of the lab, and the variables that its hosts get."""
 
 from __future__ import annotations
 
@@ -24,13 +24,15 @@ from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems i
         ({"HOLDFAST_LAB": "x", "HOLDFAST_LAB_HOME": "/nowhere/labs"}, "x", Path("/nowhere/labs/x")),
     ],
 )
-def test_find(environment: dict[str, str], name: str, directory: Path) -> None:
+def test_environment_selects_the_lab_name_and_directory(
+    environment: dict[str, str], name: str, directory: Path
+) -> None:
     lab = site_lab.find(environment)
     assert (lab.name, lab.directory) == (name, directory)
 
 
 @pytest.mark.parametrize("name", ["../other", "A", "-x", "a b", "a/b"])
-def test_a_name_that_is_none(name: str) -> None:
+def test_invalid_lab_name_is_rejected(name: str) -> None:
     with pytest.raises(InvalidError, match="HOLDFAST_LAB"):
         site_lab.find({"HOLDFAST_LAB": name})
 
@@ -44,7 +46,9 @@ def test_a_name_that_is_none(name: str) -> None:
         ({"network": "10.78.0.0/16", "packages_proxy": "http://192.0.2.1:3142"}, "http://192.0.2.1:3142"),
     ],
 )
-def test_variables(tmp_path: Path, state: dict[str, Any] | None, proxy: str | None) -> None:
+def test_lab_variables_come_from_its_directory_and_state(
+    tmp_path: Path, state: dict[str, Any] | None, proxy: str | None
+) -> None:
     home = tmp_path / "a lab's home"
     (home / "two").mkdir(parents=True)
     if state is not None:
@@ -65,7 +69,7 @@ def test_variables(tmp_path: Path, state: dict[str, Any] | None, proxy: str | No
 
 
 @pytest.mark.parametrize("text", ["", "{", "[]", '"lab"'])
-def test_a_state_that_is_none(tmp_path: Path, text: str) -> None:
+def test_invalid_lab_state_file_is_rejected(tmp_path: Path, text: str) -> None:
     (tmp_path / "holdfast").mkdir()
     (tmp_path / "holdfast" / "lab.json").write_text(text, encoding="utf-8")
     with pytest.raises(InvalidError, match="start the lab again"):

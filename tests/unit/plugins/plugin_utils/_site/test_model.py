@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 # ruff: noqa: E501 -- a row of a table stays on one line
-"""Site files: what is made of them, and every way in which they are refused."""
+"""Building the site model from a site file, and validation of that file."""
 
 from __future__ import annotations
 
@@ -84,7 +84,7 @@ def catalogue(tmp_path_factory: pytest.TempPathFactory) -> Catalogue:
 
 
 def site(text: str = SITE) -> Any:
-    """Return a site's document, to be changed."""
+    """Return a site document that the test may modify."""
     return yaml.safe_load(text)
 
 
@@ -97,17 +97,17 @@ def problems(document: Any, catalogue: Catalogue) -> list[tuple[str, Any, str, s
     return [(problem.key, problem.value, problem.reason, problem.fix) for problem in caught.value.problems]
 
 
-def test_a_site(catalogue: Catalogue) -> None:
-    made = model.build(site(), catalogue)
+def test_site_file_builds_hosts_groups_and_variables(catalogue: Catalogue) -> None:
+    built = model.build(site(), catalogue)
     assert [
-        (host.name, host.zone, host.tier, host.pool, host.address, dict(host.variables)) for host in made.hosts
+        (host.name, host.zone, host.tier, host.pool, host.address, dict(host.variables)) for host in built.hosts
     ] == [
         ("db1", "a", "data", "data", "172.22.0.11", {}),
         ("db2", "b", "data", "data", "172.22.0.75", {"weight": 5}),
         ("db3", "c", "data", "data", "172.22.0.139", {}),
         ("web1", "a", "app", "front", "172.21.0.11", {}),
     ]
-    assert made.children == {
+    assert built.children == {
         "base": ["pool_data", "pool_front", "pool_spare"],
         "etcd": ["pool_data"],
         "postgresql": ["pool_data"],
@@ -115,7 +115,7 @@ def test_a_site(catalogue: Catalogue) -> None:
         "tier_data": ["pool_data", "pool_spare"],
         "tier_app": ["pool_front"],
     }
-    assert made.variables == {
+    assert built.variables == {
         "zone_a": {"zone": "a"},
         "zone_b": {"zone": "b"},
         "zone_c": {"zone": "c"},
@@ -125,16 +125,16 @@ def test_a_site(catalogue: Catalogue) -> None:
         "pool_front": {"pool": "front"},
         "pool_spare": {"pool": "spare"},
     }
-    assert (made.name, made.domain, made.lab, made.network) == ("north", "north.example.org", False, None)
-    assert made.admin == ("172.31.0.5", "172.31.0.0/28")
-    assert made.zones["a"] == {"data": "172.22.0.0/26", "app": "172.21.0.0/26"}
-    assert made.ports == {"postgresql": {"client": 10000}}
+    assert (built.name, built.domain, built.lab, built.network) == ("north", "north.example.org", False, None)
+    assert built.admin == ("172.31.0.5", "172.31.0.0/28")
+    assert built.zones["a"] == {"data": "172.22.0.0/26", "app": "172.21.0.0/26"}
+    assert built.ports == {"postgresql": {"client": 10000}}
 
 
 @pytest.mark.parametrize(
     ("network", "address"), [("172.22.0.10/31", "10"), ("172.22.0.10/31", "11"), ("172.22.0.5/32", "5")]
 )
-def test_networks_without_an_address_between(catalogue: Catalogue, network: str, address: str) -> None:
+def test_every_address_of_a_31_or_32_bit_prefix_is_usable(catalogue: Catalogue, network: str, address: str) -> None:
     document = site()
     document["zones"]["a"]["cidr"]["data"] = network
     document["pools"]["data"]["hosts"][0]["address"] = f"172.22.0.{address}"
@@ -142,7 +142,7 @@ def test_networks_without_an_address_between(catalogue: Catalogue, network: str,
 
 
 @pytest.mark.parametrize(
-    ("network", "said"),
+    ("network", "message"),
     [
         ("10.200.0.0", "a network without its length"),
         ("10.200.0.5/16", "an address within a network"),
@@ -151,23 +151,23 @@ def test_networks_without_an_address_between(catalogue: Catalogue, network: str,
         ("10.200.0.0/16", None),
     ],
 )
-def test_networks_of_pods(network: str, said: str | None) -> None:
-    """They stand in group_vars, and count where the site has pods."""
+def test_pod_network_is_validated(network: str, message: str | None) -> None:
+    """The pod network is set in group_vars and is validated when the site has pods."""
     document = site()
     document["ports"] = {}
     document["pools"]["data"]["services"] = ["kubernetes_node", "kubernetes"]
     del document["pools"]["front"]["services"]
-    inner = {"site_pod_network": [network]}
-    if said is None:
-        model.build(document, services_catalogue.load(), inner=inner)
+    cluster_networks = {"site_pod_network": [network]}
+    if message is None:
+        model.build(document, services_catalogue.load(), inner=cluster_networks)
     else:
-        with pytest.raises(SiteError, match=rf'^group_vars: site_pod_network \("{network}"\): {said}'):
-            model.build(document, services_catalogue.load(), inner=inner)
+        with pytest.raises(SiteError, match=rf'^group_vars: site_pod_network \("{network}"\): {message}'):
+            model.build(document, services_catalogue.load(), inner=cluster_networks)
 
 
-def test_a_lab(catalogue: Catalogue) -> None:
-    made = model.build(site(LAB), catalogue)
-    assert [(host.name, host.address) for host in made.hosts] == [
+def test_lab_generates_host_names_and_addresses(catalogue: Catalogue) -> None:
+    built = model.build(site(LAB), catalogue)
+    assert [(host.name, host.address) for host in built.hosts] == [
         ("data-a1", "10.77.1.11"),
         ("data-b1", "10.77.2.11"),
         ("data-c1", "10.77.3.11"),
@@ -176,7 +176,7 @@ def test_a_lab(catalogue: Catalogue) -> None:
         ("big-app-c1", "10.77.3.101"),
         ("big-app-c2", "10.77.3.102"),
     ]
-    assert made.lab
+    assert built.lab
 
 
 @pytest.mark.parametrize(
@@ -203,7 +203,7 @@ def test_a_lab(catalogue: Catalogue) -> None:
         ),
     ],
 )
-def test_rebase(
+def test_rebase_moves_hosts_zones_and_admin_to_the_new_network(
     catalogue: Catalogue, *, network: str, addresses: list[str], zones: list[str], admin: tuple[str, ...]
 ) -> None:
     before = model.build(site(LAB), catalogue)
@@ -217,37 +217,37 @@ def test_rebase(
 
 
 @pytest.mark.parametrize("network", ["10.78.0.0/24", "10.78.1.0/16", "lab", ""])
-def test_rebase_to_what_is_no_network_of_the_same_size(catalogue: Catalogue, network: str) -> None:
+def test_rebase_rejects_an_invalid_or_differently_sized_network(catalogue: Catalogue, network: str) -> None:
     with pytest.raises(SiteError, match=r"lab\.json: network"):
         model.rebase(model.build(site(LAB), catalogue), network)
 
 
-def test_a_site_without_network_stays_where_it_is(catalogue: Catalogue) -> None:
-    made = model.build(site(), catalogue)
-    assert model.rebase(made, "10.78.0.0/16") is made
+def test_rebase_leaves_a_site_without_a_network_unchanged(catalogue: Catalogue) -> None:
+    built = model.build(site(), catalogue)
+    assert model.rebase(built, "10.78.0.0/16") is built
 
 
-def test_zones_of_one_network(catalogue: Catalogue) -> None:
-    """Hosts with any addresses: each of them says its zone."""
+def test_zones_without_a_cidr_accept_any_host_address(catalogue: Catalogue) -> None:
+    """Zones without a CIDR allow any address, because each host declares its zone."""
     document = site()
     document["zones"] = {"a": {}, "b": {}, "c": {}}
     for number, entry in enumerate(document["pools"]["data"]["hosts"]):
         entry["address"] = f"192.0.2.{number}"
-    made = model.build(document, catalogue)
-    assert [(host.zone, host.address) for host in made.hosts][:3] == [
+    built = model.build(document, catalogue)
+    assert [(host.zone, host.address) for host in built.hosts][:3] == [
         ("a", "192.0.2.0"),
         ("b", "192.0.2.1"),
         ("c", "192.0.2.2"),
     ]
-    assert made.zones == {"a": {}, "b": {}, "c": {}}
+    assert built.zones == {"a": {}, "b": {}, "c": {}}
 
 
 def at(path: str, value: Any) -> Change:
-    """Return a change that puts a value at a path such as `pools.data.hosts.1.zone`; the value `None` takes it out."""
+    """Return a change that sets a value at a path such as `pools.data.hosts.1.zone`. `None` removes the key."""
 
     def change(document: Any) -> None:
-        *heads, last = [int(part) if part.isdigit() else part for part in path.split(".")]
-        for head in heads:
+        *parents, last = [int(part) if part.isdigit() else part for part in path.split(".")]
+        for head in parents:
             document = document[head]
         if value is None:
             del document[last]
@@ -262,7 +262,7 @@ def host(number: int, **values: Any) -> Change:
     return lambda document: document["pools"]["data"]["hosts"][number].update(values)
 
 
-def more(*hosts: tuple[str, str, str]) -> Change:
+def add_hosts(*hosts: tuple[str, str, str]) -> Change:
     """Return a change that adds database hosts (name, zone, address)."""
     entries = [dict(zip(("name", "zone", "address"), entry, strict=True)) for entry in hosts]
     return lambda document: document["pools"]["data"]["hosts"].extend(entries)
@@ -353,18 +353,20 @@ H = "pools.data.hosts"
          "pools.spare.generate", None, "in labs only", "under `hosts`"),
         # quorum
         (at(f"{H}.2", None), "pools", "etcd", "2 voters (a: 1, b: 1) outlive no more losses than 1", "1 or 3 hosts"),
-        (more(("db4", "a", "172.22.0.12")), "pools", "etcd", "4 voters (a: 2, b: 1, c: 1) outlive no more losses than 3", "3 or 5"),
+        (add_hosts(("db4", "a", "172.22.0.12")), "pools", "etcd", "4 voters (a: 2, b: 1, c: 1) outlive no more losses than 3", "3 or 5"),
         (host(2, zone="a", address="172.22.0.13"), "pools", "etcd", "zone a holds 2 of 3 voters (a: 2, b: 1)", "at most 1 in one zone"),
-        (more(("db4", "a", "172.22.0.12"), ("db5", "a", "172.22.0.13")), "pools", "etcd", "zone a holds 3 of 5 voters", "at most 2"),
+        (add_hosts(("db4", "a", "172.22.0.12"), ("db5", "a", "172.22.0.13")), "pools", "etcd", "zone a holds 3 of 5 voters", "at most 2"),
     ],
 )  # fmt: skip
-def test_a_wrong_site(catalogue: Catalogue, *, change: Change, key: str, value: Any, reason: str, fix: str) -> None:
+def test_invalid_site_is_reported_with_key_value_reason_and_fix(
+    catalogue: Catalogue, *, change: Change, key: str, value: Any, reason: str, fix: str
+) -> None:
     document = site()
     change(document)
-    [(found, given, why, advice)] = problems(document, catalogue)
-    assert (found, given) == (key, value)
-    assert reason in why
-    assert fix in advice
+    [(found, actual_value, actual_reason, actual_fix)] = problems(document, catalogue)
+    assert (found, actual_value) == (key, value)
+    assert reason in actual_reason
+    assert fix in actual_fix
 
 
 @pytest.mark.parametrize(
@@ -387,29 +389,33 @@ def test_a_wrong_site(catalogue: Catalogue, *, change: Change, key: str, value: 
         (at("pools.data.hosts", []), "pools.data", "needs either `hosts` or `generate`"),
     ],
 )
-def test_a_wrong_lab(catalogue: Catalogue, change: Change, key: str, reason: str) -> None:
+def test_invalid_lab_is_reported_with_key_and_reason(
+    catalogue: Catalogue, change: Change, key: str, reason: str
+) -> None:
     document = site(LAB)
     change(document)
     found = problems(document, catalogue)
-    assert any(name == key and reason in why for name, _, why, _ in found), found
+    assert any(name == key and reason in actual_reason for name, _, actual_reason, _ in found), found
 
 
 @pytest.mark.parametrize(
     "change",
     [
         pytest.param(lambda document: document["pools"]["data"]["hosts"].__delitem__(slice(1, None)), id="one voter"),
-        pytest.param(lambda document: document["pools"]["data"]["hosts"].clear(), id="no voter"),
-        pytest.param(more(("db4", "a", "172.22.0.12"), ("db5", "b", "172.22.0.76")), id="five voters, two in a zone"),
+        pytest.param(lambda document: document["pools"]["data"]["hosts"].clear(), id="no voters"),
+        pytest.param(
+            add_hosts(("db4", "a", "172.22.0.12"), ("db5", "b", "172.22.0.76")), id="five voters, two in a zone"
+        ),
         pytest.param(at("network", "172.16.0.0/12"), id="zones within the site's network"),
-        pytest.param(at("ports", {"web": {"http": 2379}}), id="one port on different hosts"),
+        pytest.param(at("ports", {"web": {"http": 2379}}), id="same port on different hosts"),
         pytest.param(
             at("ports", {"etcd": {"client": 10000}, "postgresql": {"client": 2379}}), id="two services swap ports"
         ),
-        pytest.param(host(0, vars={"ansible_host": "192.0.2.7"}), id="reached by another address"),
+        pytest.param(host(0, vars={"ansible_host": "192.0.2.7"}), id="ansible_host differs from address"),
         pytest.param(at("zones.a.cidr.ops", "172.31.0.0/26"), id="a network for a tier without hosts"),
     ],
 )
-def test_what_may_be(catalogue: Catalogue, change: Change) -> None:
+def test_valid_site_variants_are_accepted(catalogue: Catalogue, change: Change) -> None:
     document = site()
     change(document)
     model.build(document, catalogue)
@@ -418,17 +424,17 @@ def test_what_may_be(catalogue: Catalogue, change: Change) -> None:
 @pytest.mark.parametrize(
     "document", [None, [], "x", {}, {"pools": None}, {"pools": {"a": None}}, {"pools": {"a": {"hosts": None}}}]
 )
-def test_what_is_no_site_at_all(catalogue: Catalogue, document: Any) -> None:
+def test_document_that_is_not_a_site_is_rejected(catalogue: Catalogue, document: Any) -> None:
     assert problems(document, catalogue)
 
 
-def test_a_network_that_is_none_is_told_once_and_not_for_every_host(catalogue: Catalogue) -> None:
+def test_invalid_network_is_reported_once_and_not_per_host(catalogue: Catalogue) -> None:
     document = site()
     document["zones"]["a"]["cidr"]["data"] = "nonsense"
     assert [key for key, *_ in problems(document, catalogue)] == ["zones.a.cidr.data"]
 
 
-def test_all_problems_at_once(catalogue: Catalogue) -> None:
+def test_all_site_problems_are_reported_together(catalogue: Catalogue) -> None:
     document = site()
     host(0, address="172.22.0.75")(document)
     host(2, zone="b", address="172.22.0.77")(document)
@@ -445,7 +451,7 @@ def test_all_problems_at_once(catalogue: Catalogue) -> None:
     ]
 
 
-def test_the_message(catalogue: Catalogue) -> None:
+def test_site_error_message_names_file_key_value_and_fix(catalogue: Catalogue) -> None:
     document = site()
     host(0, zone="d")(document)
     with pytest.raises(SiteError) as caught:
@@ -480,8 +486,8 @@ ENTRY: dict[str, Any] = {"name": "db1", "zone": "a", "address": "172.22.0.11"}
         None,
     ],
 )
-def test_the_short_way_passes_nothing_that_the_schema_refuses(entry: Any) -> None:
+def test_host_entry_fast_path_agrees_with_the_schema(entry: Any) -> None:
     document = site()
     document["pools"] = {"data": {"tier": "data", "hosts": [copy.deepcopy(entry)]}}
-    refused = bool(structure(document, "site", "site.yml"))
-    assert refused is not model._plain(entry)
+    rejected = bool(structure(document, "site", "site.yml"))
+    assert rejected is not model._plain(entry)

@@ -22,7 +22,7 @@ from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems i
         ("fd00::/64", ["fd00::/64"]),
     ],
 )
-def test_accepted(text, result):
+def test_addresses_netmasks_and_ranges_are_normalized(text, result):
     assert networks.parse(text, "x") == result
 
 
@@ -40,17 +40,17 @@ def test_accepted(text, result):
         5,
     ],
 )
-def test_refused(text):
+def test_invalid_address_network_or_range_is_rejected(text):
     with pytest.raises(UnfitError):
         networks.parse(text, "x")
 
 
-def test_a_firewall_gets_no_overlapping_sources():
+def test_firewall_sources_are_merged_and_split_by_address_family():
     sources = ["10.1.2.3", "fd00::1", "10.1.0.0/255.255.0.0", "10.0.0.1", "10.0.0.1"]
     assert by_family(sources) == {"ip": ["10.1.0.0/16", "10.0.0.1"], "ip6": ["fd00::1"]}
 
 
-def test_a_site_has_its_networks_in_cidr_notation():
+def test_site_networks_are_normalized_to_cidr_notation():
     document = {
         "plugin": "holdfast.platform.site",
         "name": "north",
@@ -69,7 +69,7 @@ def test_a_site_has_its_networks_in_cidr_notation():
 
 
 @pytest.mark.parametrize(
-    ("given", "merged"),
+    ("addresses", "merged"),
     [
         ([], ()),
         (["10.0.0.10", "10.0.0.9", "10.0.0.10"], ("10.0.0.9", "10.0.0.10")),
@@ -80,5 +80,5 @@ def test_a_site_has_its_networks_in_cidr_notation():
         (["fd00::2", "fd00::/64", "10.0.0.1", "fd01::1"], ("10.0.0.1", "fd00::/64", "fd01::1")),
     ],
 )
-def test_merged(given: list[str], merged: tuple[str, ...]) -> None:
-    assert tuple(networks.merged(given)) == merged
+def test_merged_sorts_and_drops_duplicate_or_contained_networks(addresses: list[str], merged: tuple[str, ...]) -> None:
+    assert tuple(networks.merged(addresses)) == merged

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""How problems are worded."""
+"""Formatting of validation errors, and reading of YAML files."""
 
 from __future__ import annotations
 
@@ -29,7 +29,7 @@ from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems i
         ([0, "a"], "[0].a"),
     ],
 )
-def test_joined(path: list[str | int], text: str) -> None:
+def test_key_path_is_joined_with_dots_and_indexes(path: list[str | int], text: str) -> None:
     assert joined(path) == text
 
 
@@ -43,7 +43,7 @@ def test_joined(path: list[str | int], text: str) -> None:
         (7, ["a"], "known: a"),
     ],
 )
-def test_nearest(word: Any, known: list[str], advice: str) -> None:
+def test_nearest_suggests_a_close_match_and_lists_known_names(word: Any, known: list[str], advice: str) -> None:
     assert nearest(word, known) == advice
 
 
@@ -51,7 +51,7 @@ def test_nearest(word: Any, known: list[str], advice: str) -> None:
     ("value", "text"),
     [("a", '"a"'), (["é"], '["é"]'), (True, "true"), (Path("x"), '"x"'), ("y" * 100, '"' + "y" * 56 + "...")],
 )
-def test_shown(value: Any, text: str) -> None:
+def test_value_is_shown_as_json_and_truncated(value: Any, text: str) -> None:
     assert shown(value) == text
 
 
@@ -63,12 +63,12 @@ def test_shown(value: Any, text: str) -> None:
         (Problem("f.yml", "", None, "unreadable", "look"), "f.yml: the file: unreadable; look"),
     ],
 )
-def test_message(problem: Problem, text: str) -> None:
+def test_problem_message_has_file_key_value_reason_and_fix(problem: Problem, text: str) -> None:
     assert str(problem) == text
     assert str(InvalidError([problem, problem])) == f"{text}\n{text}"
 
 
-def test_a_file_that_is_not_there(tmp_path: Path) -> None:
+def test_missing_file_is_reported(tmp_path: Path) -> None:
     with pytest.raises(InvalidError, match="can't be read: No such file or directory"):
         read(tmp_path / "site.yml")
 
@@ -84,7 +84,7 @@ def test_a_file_that_is_not_there(tmp_path: Path) -> None:
         ("a:\n  b:\N{NO-BREAK SPACE}1\n  c: 2\n", "line 3", "in the line before stands a non-breaking space"),
     ],
 )
-def test_a_file_that_is_no_yaml(tmp_path: Path, text: str, line: str, reason: str) -> None:
+def test_invalid_yaml_is_reported_with_its_line_number(tmp_path: Path, text: str, line: str, reason: str) -> None:
     (tmp_path / "site.yml").write_text(text, encoding="utf-8")
     with pytest.raises(InvalidError) as caught:
         read(tmp_path / "site.yml", "site.yml")
@@ -102,7 +102,7 @@ def test_anchors_and_merges_are_read(tmp_path: Path) -> None:
     ("encoding", "reason"),
     [("utf-8", ""), ("utf-8-sig", ""), ("utf-16", ""), ("cp1252", "line 2: is not UTF-8; save the file as UTF-8")],
 )
-def test_files_of_other_editors(tmp_path: Path, encoding: str, reason: str) -> None:
+def test_utf8_and_utf16_files_are_read_and_cp1252_is_rejected(tmp_path: Path, encoding: str, reason: str) -> None:
     text = "a: 1\r\nb: Geb\N{LATIN SMALL LETTER A WITH DIAERESIS}ude\r\n"
     (tmp_path / "site.yml").write_bytes(text.encode(encoding))
     if reason:

@@ -41,7 +41,7 @@ SERVICES = catalogue.load().services
         (DURATION, "1y", "1y"),
     ],
 )
-def test_accepted(declaration, value, result):
+def test_size_or_duration_is_converted_to_the_declared_form(declaration, value, result):
     assert converted(value, declaration, "x") == result
 
 
@@ -63,7 +63,7 @@ def test_accepted(declaration, value, result):
         ({"type": "count"}, 1.5, "not a count"),
     ],
 )
-def test_refused(declaration, value, reason):
+def test_invalid_quantity_is_rejected_with_a_reason(declaration, value, reason):
     with pytest.raises(UnfitError) as caught:
         converted(value, declaration, "x")
     assert caught.value.args[:3] == ("x", value, reason)
@@ -79,18 +79,20 @@ def test_a_retention_map_keeps_its_defaults_and_refuses_unknown_keys(variable):
     assert not list(inputs.arrange({variable: {"daily": "{{ days }}"}}, "all.yml"))
 
 
-@pytest.mark.parametrize("variable", [name for one in SERVICES.values() for name in (*one.types, *one.verbatim)])
+@pytest.mark.parametrize(
+    "variable", [name for service in SERVICES.values() for name in (*service.types, *service.verbatim)]
+)
 def test_descriptors_name_variables_of_their_role(variable):
     assert inputs.option_of(variable).keys() & {"declared", "verbatim"}
 
 
-def test_an_integer_option_takes_a_unit():
+def test_integer_option_accepts_a_value_with_a_unit():
     variables = {"etcd_quota_backend_bytes": "8GiB", "postgresql_backup_days": "2w", "redis_down_after": "5s"}
     assert not list(inputs.arrange(variables, "all.yml"))
     assert list(variables.values()) == [8 * 1024**3, 14, 5000]
 
 
 @pytest.mark.parametrize("variable", ["redis_maxmemory", "backup_store_quota", "postgresql_backup_limit"])
-def test_a_few_bytes_are_refused_where_they_would_delete_data(variable):
+def test_tiny_size_limit_that_would_delete_data_is_rejected(variable):
     [problem] = inputs.arrange({variable: 8}, "all.yml")
     assert str(problem) == f"all.yml: {variable} (8): too small (a number without a unit is in B); the minimum is 1MiB"

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Variable files that have no effect, or another effect than their text suggests."""
+"""Variable files that have no effect, or a different effect than their content suggests."""
 
 from __future__ import annotations
 
@@ -47,8 +47,8 @@ def check(directory, files):
         ({ALL: "base_time_servers:"}, "base_time_servers: has no items"),
     ],
 )
-def test_warned(tmp_path, files, warning):
-    assert [warning in one for one in check(tmp_path, files)] == [True]
+def test_likely_mistake_in_variable_files_produces_one_warning(tmp_path, files, warning):
+    assert [warning in message for message in check(tmp_path, files)] == [True]
 
 
 @pytest.mark.parametrize(
@@ -62,7 +62,7 @@ def test_warned(tmp_path, files, warning):
         {ALL: "a: 1", "group_vars/rabbitmq.yml": "a: 2", "group_vars/jump_hosts.yml": "a: 3"},
     ],
 )
-def test_not_warned(tmp_path, files):
+def test_valid_variable_files_produce_no_warning(tmp_path, files):
     assert check(tmp_path, files) == []
 
 
@@ -76,6 +76,6 @@ def test_not_warned(tmp_path, files):
         ("a: &a [*a]", "line 1: an alias refers to the value that contains it"),
     ],
 )
-def test_refused(tmp_path, text, error):
+def test_invalid_variable_file_is_rejected(tmp_path, text, error):
     with pytest.raises(InvalidError, match=f"all.yml: {error}"):
         check(tmp_path, {ALL: text})
