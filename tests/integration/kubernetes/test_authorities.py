@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Telling pods of new authorities, on a real API server, where some of their workloads are not Kubernetes' own."""
+"""Publishing new CAs to pods on a real API server, where some pods belong to third-party workload kinds."""
 
 from __future__ import annotations
 
@@ -17,8 +17,8 @@ from tests.integration.kubernetes.conftest import Cluster
 pytestmark = pytest.mark.full  # an API server takes minutes to build
 
 
-def test_a_workload_that_is_not_there_stops_nobody(cluster: Cluster, client: kube.Client) -> None:
-    """One of another group with a kind that apps has, too; and one that was deleted, whose pod ends soon."""
+def test_missing_workload_does_not_block_publishing_cas(cluster: Cluster, client: kube.Client) -> None:
+    """One owner is a StatefulSet of another API group. The other was deleted, so its pod terminates soon."""
     cluster.kubectl("create", "namespace", "rotation")
     for name, version in (("kruise", "apps.kruise.io/v1beta1"), ("deleted", "apps/v1")):
         owner = {"apiVersion": version, "kind": "StatefulSet", "name": name, "uid": name, "controller": True}

@@ -19,35 +19,35 @@ pytestmark = pytest.mark.full  # an API server takes minutes to build
 DATA = {"key": "dedicated", "value": "data", "effect": "NoSchedule"}
 
 
-def brought(client: kube.Client, given: dict[str, Any], *, check: bool = False) -> bool:
-    (wanted,) = nodes.parse({"n1": given}).values()
+def reconcile_changes(client: kube.Client, declaration: dict[str, Any], *, check: bool = False) -> bool:
+    (wanted,) = nodes.parse({"n1": declaration}).values()
     before, after = nodes.reconcile(client, "n1", wanted, check=check)
     return before != after
 
 
-def test_a_node_becomes_what_is_declared_and_keeps_what_others_set(cluster: Cluster, client: kube.Client) -> None:
+def test_node_is_reconciled_and_keeps_foreign_labels_and_taints(cluster: Cluster, client: kube.Client) -> None:
     node = {"apiVersion": "v1", "kind": "Node", "metadata": {"name": "n1", "labels": {"kubernetes.io/os": "linux"}}}
     cluster.kubectl("create", "-f", "-", stdin=json.dumps(node))
     declared = {"labels": {"pool": "data", "disk": "ssd"}, "annotations": {"rack": "7"}, "taints": [DATA]}
     for check, changed in ((True, True), (False, True), (False, False), (True, False)):
-        assert brought(client, declared, check=check) is changed
+        assert reconcile_changes(client, declared, check=check) is changed
     cluster.kubectl("label", "node", "n1", "theirs=1")
     cluster.kubectl("taint", "node", "n1", "theirs=1:NoExecute")
     cluster.kubectl("label", "node", "n1", "pool=edge", "--overwrite")
-    assert brought(client, declared)
+    assert reconcile_changes(client, declared)
     live: Any = cluster.live("node", "n1")
     assert live["metadata"]["labels"] == {"kubernetes.io/os": "linux", "pool": "data", "disk": "ssd", "theirs": "1"}
     keys = {taint["key"] for taint in live["spec"]["taints"]}
     assert {"dedicated", "theirs"} <= keys
-    assert brought(client, {"labels": {"pool": "data"}})
+    assert reconcile_changes(client, {"labels": {"pool": "data"}})
     live = cluster.live("node", "n1")
     assert live["metadata"]["labels"] == {"kubernetes.io/os": "linux", "pool": "data", "theirs": "1"}
     assert "rack" not in live["metadata"].get("annotations", {})
     assert {taint["key"] for taint in live["spec"]["taints"]} == keys - {"dedicated"}
-    assert not brought(client, {"labels": {"pool": "data"}})
+    assert not reconcile_changes(client, {"labels": {"pool": "data"}})
 
 
-def test_a_node_that_is_not_there_is_not_made(cluster: Cluster, client: kube.Client) -> None:
+def test_missing_node_is_not_created(cluster: Cluster, client: kube.Client) -> None:
     with pytest.raises(Failed, match="n0: the cluster has no node of this name"):
         nodes.reconcile(client, "n0", nodes.Wanted(), check=False)
     assert cluster.kubectl("get", "node", "n0", check=False).returncode != 0

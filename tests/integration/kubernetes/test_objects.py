@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A set of objects on a real API server: applied, left alone, repaired, pruned, refused."""
+"""An ApplySet on a real API server: creation, idempotence, drift correction, pruning and refusals."""
 
 from __future__ import annotations
 
@@ -47,8 +47,8 @@ def deployment(name: str, namespace: str) -> Object:
     return manifest("Deployment", name, namespace, "apps/v1", spec=spec)
 
 
-def kind_of_its_own(group: str) -> list[Object]:
-    """A definition, and an object of it."""
+def crd_and_resource(group: str) -> list[Object]:
+    """Return a CRD and a custom resource of its kind."""
     schema = {"type": "object", "properties": {"spec": {"type": "object", "properties": {"size": {"type": "integer"}}}}}
     version = {"name": "v1", "served": True, "storage": True, "schema": {"openAPIV3Schema": schema}}
     names = {"plural": "widgets", "singular": "widget", "kind": "Widget", "listKind": "WidgetList"}
@@ -61,7 +61,7 @@ def kind_of_its_own(group: str) -> list[Object]:
 
 @pytest.fixture
 def name(request: pytest.FixtureRequest) -> str:
-    """A set, and a namespace, for each test with its parameters."""
+    """The name of the set, and of a namespace, for each test and its parameters."""
     return re.sub("[^a-z0-9]+", "-", str(request.node.name).removeprefix("test_"))[-40:].strip("-")
 
 
@@ -73,19 +73,19 @@ def run(client: kube.Client, name: str) -> Run:
     return run
 
 
-def test_all_in_one_call_and_nothing_again(cluster: Cluster, run: Run, name: str) -> None:
-    """A namespace and what lives in it, a kind and an object of it."""
+def test_one_run_creates_all_objects_and_is_idempotent(cluster: Cluster, run: Run, name: str) -> None:
+    """Includes a namespace with its objects, and a CRD with a custom resource."""
     objects = [
         config("a", name, key="value"),
         manifest("Secret", "s", name, stringData={"password": "x"}),
         deployment("web", name),
         manifest("Namespace", name),
-        *kind_of_its_own("widgets.test"),
+        *crd_and_resource("widgets.test"),
     ]
-    tried = run(*objects, check=True)
+    dry_run = run(*objects, check=True)
     assert cluster.kubectl("get", "namespace", name, check=False).returncode != 0
     first = run(*objects)
-    assert sorted(tried.created) == sorted(first.created)
+    assert sorted(dry_run.created) == sorted(first.created)
     assert len(first.created) == len(objects)
     assert cluster.live("widget", "w")["spec"] == {"size": 3}
     for check in (True, False):
@@ -93,23 +93,23 @@ def test_all_in_one_call_and_nothing_again(cluster: Cluster, run: Run, name: str
         assert not again.changed, again
 
 
-def test_what_somebody_changed_is_put_back(cluster: Cluster, run: Run, name: str) -> None:
+def test_drift_in_declared_fields_is_reverted(cluster: Cluster, run: Run, name: str) -> None:
     objects = [config("drifts", "default", key="value", other="o")]
     run(*objects)
     cluster.kubectl(
         "patch", "configmap", "drifts", "--type=merge", "-p", '{"data": {"key": "mine", "added": "theirs"}}'
     )
-    told = run(*objects, check=True)
-    assert told.configured == ["ConfigMap default/drifts"]
-    (_, before, after) = told.diff[0]
+    outcome = run(*objects, check=True)
+    assert outcome.configured == ["ConfigMap default/drifts"]
+    (_, before, after) = outcome.diff[0]
     assert (before["data"]["key"], after["data"]["key"]) == ("mine", "value")
     assert run(*objects).configured == ["ConfigMap default/drifts"]
-    # What others own stays; what was declared and is not any more goes.
+    # Fields of other managers stay. Fields that are no longer declared are removed.
     assert run(config("drifts", "default", key="value")).changed
     assert cluster.live("configmap", "drifts")["data"] == {"key": "value", "added": "theirs"}
 
 
-def test_what_is_left_over_goes_and_nothing_else(cluster: Cluster, run: Run, name: str) -> None:
+def test_only_formerly_declared_objects_are_pruned(cluster: Cluster, run: Run, name: str) -> None:
     cluster.kubectl("create", "configmap", "foreign")
     kept, gone = config("kept", "default"), manifest("Service", "gone", "default", spec={"ports": [{"port": 80}]})
     run(kept, gone, manifest("Namespace", name))
@@ -122,97 +122,99 @@ def test_what_is_left_over_goes_and_nothing_else(cluster: Cluster, run: Run, nam
 
 
 @pytest.fixture(params=["named", "old"])
-def age(request: pytest.FixtureRequest, cluster: Cluster, name: str) -> Callable[[], None]:
-    """Makes the set's parent one that names its members, or one of Holdfast 0.1, which did not."""
+def set_parent_format(request: pytest.FixtureRequest, cluster: Cluster, name: str) -> Callable[[], None]:
+    """Keeps the parent that lists its members, or turns it into a Holdfast 0.1 parent, which did not list them."""
 
-    def age() -> None:
+    def set_parent_format() -> None:
         if request.param == "old":
             change = '[{"op": "remove", "path": "/data"}]'
             cluster.kubectl("patch", "-n", "kube-system", "configmap", name, "--type=json", "-p", change)
 
-    return age
+    return set_parent_format
 
 
-def test_what_merely_bears_the_label_stays(cluster: Cluster, run: Run, name: str, age: Callable[[], None]) -> None:
-    """Copies that people made, and what a controller makes of a member."""
-    home, theirs = name, f"theirs-{name}"
+def test_objects_with_a_copied_label_are_not_pruned(
+    cluster: Cluster, run: Run, name: str, set_parent_format: Callable[[], None]
+) -> None:
+    """Covers copies made by users, and objects that a controller derives from a member."""
+    home, foreign = name, f"theirs-{name}"
     objects = [manifest("Namespace", home), config("pull", home, a="1"), config("gone", home, a="1")]
     run(*objects)
-    cluster.kubectl("create", "namespace", theirs)
+    cluster.kubectl("create", "namespace", foreign)
     live: Any = cluster.live("-n", home, "configmap", "pull")
     labels = live["metadata"]["labels"]
-    for copied, where in (("pull", theirs), ("pull-2", home)):
+    for copied, where in (("pull", foreign), ("pull-2", home)):
         cluster.kubectl("create", "-f", "-", stdin=json.dumps(config(copied, where) | {"data": live["data"]}))
         cluster.kubectl("label", "-n", where, "configmap", copied, *(f"{key}={value}" for key, value in labels.items()))
     owner = {"apiVersion": "v1", "kind": "ConfigMap", "name": "pull", "uid": live["metadata"]["uid"]}
-    made = config("made", home) | {"metadata": {"name": "made", "namespace": home, "labels": labels}}
-    made["metadata"]["ownerReferences"] = [owner]
-    cluster.kubectl("apply", "--server-side", "--field-manager=holdfast", "-f", "-", stdin=json.dumps(made))
-    age()
+    derived = config("made", home) | {"metadata": {"name": "made", "namespace": home, "labels": labels}}
+    derived["metadata"]["ownerReferences"] = [owner]
+    cluster.kubectl("apply", "--server-side", "--field-manager=holdfast", "-f", "-", stdin=json.dumps(derived))
+    set_parent_format()
     assert not run(*objects).changed
-    age()
+    set_parent_format()
     assert run(*objects[:-1]).pruned == [f"ConfigMap {home}/gone"]
-    cluster.kubectl("get", "-n", theirs, "configmap", "pull")
+    cluster.kubectl("get", "-n", foreign, "configmap", "pull")
     cluster.kubectl("get", "-n", home, "configmap", "pull", "pull-2", "made")
 
 
-def test_a_namespace_with_objects_of_others_stays_until_it_is_named(
-    cluster: Cluster, client: kube.Client, run: Run, name: str, age: Callable[[], None]
+def test_namespace_with_foreign_objects_is_pruned_only_if_confirmed(
+    cluster: Cluster, client: kube.Client, run: Run, name: str, set_parent_format: Callable[[], None]
 ) -> None:
     shop, empty = name, f"empty-{name}"
     kept = config(f"kept-{shop}", "default")
     quota = manifest("ResourceQuota", "quota", shop, spec={"hard": {"pods": "5"}})
     run(kept, manifest("Namespace", shop), manifest("Namespace", empty), quota)
     cluster.kubectl("create", "-n", shop, "configmap", "orders")
-    age()
+    set_parent_format()
     for check in (True, False):
-        told = run(kept, check=check)
-        assert told.pruned == [f"Namespace {empty}"]
-        (reason,) = told.kept
+        outcome = run(kept, check=check)
+        assert outcome.pruned == [f"Namespace {empty}"]
+        (reason,) = outcome.kept
         assert (
             f"Namespace {shop} is no longer declared, and holds 1 object of others (ConfigMap {shop}/orders)" in reason
         )
         assert f"site_give_up=namespace/{shop} " in reason
-    # It stays as it is, and is not forgotten.
+    # The namespace is unchanged and remains in the set.
     cluster.kubectl("get", "-n", shop, "resourcequota", "quota")
     again = run(kept)
-    assert (again.changed, again.kept) == (False, told.kept)
+    assert (again.changed, again.kept) == (False, outcome.kept)
     gone = [f"ResourceQuota {shop}/quota", f"Namespace {shop}", f"ConfigMap {shop}/orders"]
     apply = Apply(client, name, "kube-system")
     for check in (True, False):
-        told = apply.run([kept], check=check, give_up=[f"namespace/{shop}"])
-        assert (told.pruned, told.kept) == (gone, [])
+        outcome = apply.run([kept], check=check, give_up=[f"namespace/{shop}"])
+        assert (outcome.pruned, outcome.kept) == (gone, [])
     live: Any = cluster.live("namespace", shop)
     assert live["metadata"]["deletionTimestamp"]
     assert not run(kept).kept
 
 
-def test_a_kind_of_which_others_have_objects_stays(cluster: Cluster, run: Run) -> None:
-    definition, widget = kind_of_its_own("others.test")
+def test_crd_with_foreign_custom_resources_is_not_pruned(cluster: Cluster, run: Run) -> None:
+    definition, widget = crd_and_resource("others.test")
     run(definition, widget)
     cluster.kubectl("apply", "-f", "-", stdin=json.dumps(widget | {"metadata": {"name": "t", "namespace": "default"}}))
-    told = run()
-    assert told.pruned == ["Widget.others.test default/w"]
-    assert "site_give_up=definition/widgets.others.test " in told.kept[0]
+    outcome = run()
+    assert outcome.pruned == ["Widget.others.test default/w"]
+    assert "site_give_up=definition/widgets.others.test " in outcome.kept[0]
     cluster.kubectl("delete", "widgets.others.test", "t")
     assert run().pruned == ["CustomResourceDefinition.apiextensions.k8s.io widgets.others.test"]
 
 
-def test_a_run_that_was_cut_off_leaves_nothing_behind(
+def test_interrupted_run_leaves_no_orphaned_objects(
     cluster: Cluster, run: Run, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    """The parent knows of kinds before their objects are there."""
+    """The parent records each kind before its objects are created."""
     apply = Apply._apply
     done: list[str] = []
 
-    def cut_off(self: Apply, path: str, given: Object, **options: Any) -> Object:
+    def interrupt(self: Apply, path: str, payload: Object, **options: Any) -> Object:
         if not options:
             if done:
                 raise KeyboardInterrupt
             done.append(path)
-        return apply(self, path, given, **options)
+        return apply(self, path, payload, **options)
 
-    monkeypatch.setattr(Apply, "_apply", cut_off)
+    monkeypatch.setattr(Apply, "_apply", interrupt)
     monkeypatch.setattr(kube_apply, "_AT_ONCE", 1)
     service = manifest("Service", "half", "default", spec={"ports": [{"port": 80}]})
     with pytest.raises(KeyboardInterrupt):
@@ -224,7 +226,7 @@ def test_a_run_that_was_cut_off_leaves_nothing_behind(
 
 
 @pytest.mark.parametrize(
-    ("wrong", "reason"),
+    ("invalid", "reason"),
     [
         (config("Not_A_Name", "default"), "Not_A_Name"),
         (manifest("ConfigMap", "x", "default", dta={"a": "b"}), "dta"),
@@ -236,12 +238,12 @@ def test_a_run_that_was_cut_off_leaves_nothing_behind(
     ],
     ids=["name", "field", "type", "namespace", "no-namespace", "a-namespace", "kind"],
 )
-def test_one_that_is_refused_stops_all(
-    cluster: Cluster, client: kube.Client, wrong: Object, reason: str, request: pytest.FixtureRequest
+def test_one_invalid_object_prevents_the_whole_apply(
+    cluster: Cluster, client: kube.Client, invalid: Object, reason: str, request: pytest.FixtureRequest
 ) -> None:
     good = f"good-{request.node.callspec.id}"
     with pytest.raises(Failed, match=reason):
-        Apply(client, good, "kube-system").run([config(good, "default"), wrong], check=False)
+        Apply(client, good, "kube-system").run([config(good, "default"), invalid], check=False)
     assert cluster.kubectl("get", "configmap", good, check=False).returncode != 0
     assert cluster.kubectl("get", "-n", "kube-system", "configmap", good, check=False).returncode != 0
 
@@ -252,7 +254,7 @@ def test_an_object_of_another_set_is_refused(client: kube.Client, run: Run) -> N
         Apply(client, "another", "kube-system").run([config("shared", "default", a="2")], check=False)
 
 
-def test_a_server_that_goes_away_in_the_middle(cluster: Cluster, run: Run) -> None:
+def test_apply_survives_an_api_server_crash(cluster: Cluster, run: Run) -> None:
     objects = [config(f"many-{number}", "default", a="1") for number in range(100)]
 
     def crash() -> None:
@@ -269,8 +271,10 @@ def test_a_server_that_goes_away_in_the_middle(cluster: Cluster, run: Run) -> No
     assert not run(*objects).changed
 
 
-def test_readiness(cluster: Cluster, client: kube.Client, run: Run, name: str) -> None:
-    """There is no controller here, so nothing becomes ready by itself."""
+def test_wait_reports_a_deployment_until_it_is_ready(
+    cluster: Cluster, client: kube.Client, run: Run, name: str
+) -> None:
+    """No controller runs here, so nothing becomes ready by itself."""
     objects = [deployment("waits", "default"), config("nothing-to-wait-for", "default")]
     run(*objects)
     apply = Apply(client, name, "kube-system")
@@ -282,37 +286,37 @@ def test_readiness(cluster: Cluster, client: kube.Client, run: Run, name: str) -
     assert apply.wait(objects, 0) == []
 
 
-def test_pods_that_are_spread_wait_for_nodes_and_what_brings_their_network_does_not(cluster: Cluster, run: Run) -> None:
-    """There is no kubelet here: kubectl says what one would."""
+def test_deployments_wait_for_ready_nodes_but_daemonsets_do_not(cluster: Cluster, run: Run) -> None:
+    """DaemonSets provide the pod network. No kubelet runs here, so kubectl sets the node status."""
 
-    def say(ready: str) -> None:
+    def set_node_ready(ready: str) -> None:
         patch = json.dumps({"status": {"conditions": [{"type": "Ready", "status": ready}]}})
         cluster.kubectl("patch", "node", "n1", "--subresource=status", "--type=merge", "-p", patch)
 
-    def there(kind: str) -> bool:
+    def exists(kind: str) -> bool:
         return cluster.kubectl("get", kind, "spread", check=False).returncode == 0
 
     spread = deployment("spread", "default")
     spec = {key: value for key, value in spread["spec"].items() if key != "replicas"}
     cluster.kubectl("create", "-f", "-", stdin=json.dumps(manifest("Node", "n1")))
-    say("False")
+    set_node_ready("False")
     applying = threading.Thread(
         target=run, args=(spread, manifest("DaemonSet", "spread", "default", "apps/v1", spec=spec))
     )
     applying.start()
     try:
-        eventually(lambda: there("daemonset"), 30, "the daemons are there")
+        eventually(lambda: exists("daemonset"), 30, "the daemons are there")
         time.sleep(2)
-        assert not there("deployment")
-        say("True")
+        assert not exists("deployment")
+        set_node_ready("True")
         applying.join(30)
-        assert there("deployment")
+        assert exists("deployment")
     finally:
         cluster.kubectl("delete", "node", "n1")
         applying.join()
 
 
-def test_five_hundred_that_are_as_they_should_be(
+def test_500_unchanged_objects_take_about_one_request_each(
     run: Run, client: kube.Client, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
 ) -> None:
     objects = [config(f"big-{number}", "default", a="x" * 1000) for number in range(500)]
@@ -320,20 +324,20 @@ def test_five_hundred_that_are_as_they_should_be(
     requests: list[str] = []
     answer = kube.Client._answer
 
-    def counted(self: kube.Client, method: str, *given: Any) -> bytes:
+    def counted(self: kube.Client, method: str, *payload: Any) -> bytes:
         requests.append(method)
-        return answer(self, method, *given)
+        return answer(self, method, *payload)
 
     monkeypatch.setattr(kube.Client, "_answer", counted)
-    begun = time.monotonic()
+    started = time.monotonic()
     assert not run(*objects).changed
-    seconds = time.monotonic() - begun
+    seconds = time.monotonic() - started
     assert len(requests) <= len(objects) + 10
     with capsys.disabled():
         print(f"\n500 objects that nothing has to be done to: {seconds:.1f} s, {len(requests)} requests")
 
 
-def test_the_module_tells_what_it_does_and_no_secret(cluster: Cluster, name: str, tmp_path: Path) -> None:
+def test_module_reports_changes_without_secret_values(cluster: Cluster, name: str, tmp_path: Path) -> None:
     objects = [
         manifest("Secret", "module", "default", stringData={"password": "the-first-value"}),
         config("module", "default", plain="to-be-seen"),
@@ -342,8 +346,8 @@ def test_the_module_tells_what_it_does_and_no_secret(cluster: Cluster, name: str
     def play(*options: str) -> str:
         task = {"name": name, "objects": objects, "kubeconfig": str(cluster.kubeconfig)}
         tasks = [{"name": "Apply", "holdfast.platform.kubernetes_objects": task}]
-        book = tmp_path / "play.yml"
-        book.write_text(yaml.safe_dump([{"hosts": "localhost", "gather_facts": False, "tasks": tasks}]))
+        playbook = tmp_path / "play.yml"
+        playbook.write_text(yaml.safe_dump([{"hosts": "localhost", "gather_facts": False, "tasks": tasks}]))
         environment = {
             **os.environ,
             "PATH": f"{cluster.programs}:{os.environ['PATH']}",
@@ -352,14 +356,14 @@ def test_the_module_tells_what_it_does_and_no_secret(cluster: Cluster, name: str
         }
         inventory = tmp_path / "hosts.yml"
         inventory.write_text(yaml.safe_dump({"all": {"hosts": {"localhost": {"ansible_connection": "local"}}}}))
-        argv = [PROGRAMS / "ansible-playbook", "-i", inventory, book, "-vvv", "--diff", *options]
+        argv = [PROGRAMS / "ansible-playbook", "-i", inventory, playbook, "-vvv", "--diff", *options]
         done = subprocess.run(argv, cwd=ROOT, env=environment, capture_output=True, text=True, check=False)
         assert done.returncode == 0, done.stdout
         return done.stdout + done.stderr
 
-    for said in (play("--check"), play()):
-        assert "changed=1" in said
-        assert "to-be-seen" in said
-        assert "the-first-value" not in said
-        assert "dGhlLWZpcnN0LXZhbHVl" not in said
+    for output in (play("--check"), play()):
+        assert "changed=1" in output
+        assert "to-be-seen" in output
+        assert "the-first-value" not in output
+        assert "dGhlLWZpcnN0LXZhbHVl" not in output
     assert "changed=0" in play()

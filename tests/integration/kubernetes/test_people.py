@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""People get in with a file of ours, or by their company's login, and a real API server knows who they are."""
+"""Users authenticate to a real API server with a generated kubeconfig or through their company's OIDC provider."""
 
 from __future__ import annotations
 
@@ -29,45 +29,45 @@ from tests.waiting import eventually
 AUTHENTICATION = "etc/holdfast/kubernetes/authentication.yaml.j2"
 
 
-def asked(cluster: Cluster, *words: str) -> subprocess.CompletedProcess[str]:
-    """What kubectl says to somebody who has nothing but these options."""
-    argv = [cluster.programs / "kubectl", *words]
+def run_kubectl(cluster: Cluster, *args: str) -> subprocess.CompletedProcess[str]:
+    """Run kubectl with these options and no other configuration."""
+    argv = [cluster.programs / "kubectl", *args]
     return subprocess.run(argv, capture_output=True, text=True, check=False, env={"HOME": "/nonexistent"})
 
 
-def who(cluster: Cluster, *login: str) -> dict[str, Any]:
-    """Whom the API server takes the holder of a login for."""
-    done = asked(cluster, *login, "auth", "whoami", "-o", "json")
+def whoami(cluster: Cluster, *login: str) -> dict[str, Any]:
+    """Return the user that the API server authenticates these credentials as."""
+    done = run_kubectl(cluster, *login, "auth", "whoami", "-o", "json")
     assert done.returncode == 0, done.stderr
     found: dict[str, Any] = json.loads(done.stdout)["status"]["userInfo"]
     return found
 
 
-def test_a_file_lets_a_person_do_what_their_group_may(cluster: Cluster, tmp_path: Path) -> None:
-    authority = (pem(cluster.authority.key) + pem(cluster.authority.certificate)).decode()
+def test_generated_kubeconfig_grants_the_permissions_of_its_group(cluster: Cluster, tmp_path: Path) -> None:
+    ca = (pem(cluster.authority.key) + pem(cluster.authority.certificate)).decode()
     servers = {"lab": f"https://127.0.0.1:{cluster.port}"}
     file = tmp_path / "anna.kubeconfig"
-    file.write_text(kubeconfig([authority], "anna", servers, ["developers"]), encoding="utf-8")
-    found = who(cluster, f"--kubeconfig={file}")
+    file.write_text(kubeconfig([ca], "anna", servers, ["developers"]), encoding="utf-8")
+    found = whoami(cluster, f"--kubeconfig={file}")
     assert found["username"] == "anna"
     assert set(found["groups"]) == {"developers", "system:authenticated"}
     cluster.kubectl("create", "clusterrole", "reader", "--verb=list", "--resource=pods")
     cluster.kubectl("create", "clusterrolebinding", "developers", "--clusterrole=reader", "--group=developers")
 
-    def may(verb: str) -> str:
-        return asked(cluster, f"--kubeconfig={file}", "auth", "can-i", verb, "pods").stdout.strip()
+    def can_i(verb: str) -> str:
+        return run_kubectl(cluster, f"--kubeconfig={file}", "auth", "can-i", verb, "pods").stdout.strip()
 
-    eventually(lambda: may("list") == "yes", 10, "the server knows of the binding")
-    assert may("delete") == "no"
+    eventually(lambda: can_i("list") == "yes", 10, "the server knows of the binding")
+    assert can_i("delete") == "no"
 
 
 class Issuer:
-    """A company's login: it tells its key, and signs who somebody is."""
+    """A fake OIDC provider: it publishes its key and signs ID tokens."""
 
     def __init__(self, directory: Path) -> None:
-        authority = Authority()
-        self.ca, self.key = pem(authority.certificate).decode(), ec.generate_private_key(ec.SECP256R1())
-        certificate, key = authority.issue("login")
+        ca = Authority()
+        self.ca, self.key = pem(ca.certificate).decode(), ec.generate_private_key(ec.SECP256R1())
+        certificate, key = ca.issue("login")
         (directory / "login.pem").write_bytes(certificate + key)
         issuer = self
 
@@ -80,7 +80,7 @@ class Issuer:
                 self.wfile.write(body)
 
             def log_message(self, *_: object) -> None:
-                """Nobody reads it."""
+                """Discard the request log."""
 
         self.server = ThreadingHTTPServer(("127.0.0.1", 0), Handler)
         context = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
@@ -93,28 +93,32 @@ class Issuer:
         if path == "/.well-known/openid-configuration":
             return {"issuer": self.url, "jwks_uri": f"{self.url}/keys"}
         point = self.key.public_key().public_numbers()
-        numbers = {name: coded(getattr(point, name).to_bytes(32, "big")) for name in ("x", "y")}
+        numbers = {name: base64url(getattr(point, name).to_bytes(32, "big")) for name in ("x", "y")}
         return {"keys": [{"kty": "EC", "crv": "P-256", "alg": "ES256", "use": "sig", "kid": "1", **numbers}]}
 
     def token(self, **claims: Any) -> str:
         now = int(time.time())
         claims = {"iss": self.url, "aud": "kubernetes", "iat": now, "exp": now + 300, **claims}
-        parts = [coded(json.dumps(part).encode()) for part in ({"alg": "ES256", "kid": "1", "typ": "JWT"}, claims)]
+        parts = [base64url(json.dumps(part).encode()) for part in ({"alg": "ES256", "kid": "1", "typ": "JWT"}, claims)]
         signature = self.key.sign(".".join(parts).encode(), ec.ECDSA(hashes.SHA256()))
-        return ".".join([*parts, coded(b"".join(part.to_bytes(32, "big") for part in decode_dss_signature(signature)))])
+        return ".".join(
+            [*parts, base64url(b"".join(part.to_bytes(32, "big") for part in decode_dss_signature(signature)))]
+        )
 
 
-def coded(data: bytes) -> str:
+def base64url(data: bytes) -> str:
     return base64.urlsafe_b64encode(data).rstrip(b"=").decode()
 
 
 @pytest.fixture(scope="module")
 def issuer(cluster: Cluster, tmp_path_factory: pytest.TempPathFactory) -> Iterator[Issuer]:
-    """The cluster with the role's file of who is let in, for a site that knows this issuer."""
+    """Restart the cluster with the role's authentication configuration for a site that trusts this issuer."""
     place = tmp_path_factory.mktemp("login")
     found = Issuer(place)
-    known = {"url": found.url, "audiences": ["kubernetes"], "ca": found.ca, "required": {"team": "platform"}}
-    text = shown(place, "kubernetes", site("etcd"), {"file": AUTHENTICATION}, kubernetes_oidc={"work": known})["file"]
+    provider = {"url": found.url, "audiences": ["kubernetes"], "ca": found.ca, "required": {"team": "platform"}}
+    text = shown(place, "kubernetes", site("etcd"), {"file": AUTHENTICATION}, kubernetes_oidc={"work": provider})[
+        "file"
+    ]
     (place / "authentication.yaml").write_text(text, encoding="utf-8")
     cluster.kill()
     cluster.options = [f"--authentication-config={place}/authentication.yaml"]
@@ -126,12 +130,12 @@ def issuer(cluster: Cluster, tmp_path_factory: pytest.TempPathFactory) -> Iterat
     found.server.shutdown()
 
 
-def test_a_companys_login_names_a_person(cluster: Cluster, issuer: Issuer) -> None:
-    way = [f"--server=https://127.0.0.1:{cluster.port}", f"--certificate-authority={cluster.directory}/ca.crt"]
+def test_oidc_token_authenticates_a_user_only_with_valid_claims(cluster: Cluster, issuer: Issuer) -> None:
+    connection = [f"--server=https://127.0.0.1:{cluster.port}", f"--certificate-authority={cluster.directory}/ca.crt"]
     token = issuer.token(sub="anna", groups=["developers"], team="platform")
-    found = who(cluster, *way, f"--token={token}")
+    found = whoami(cluster, *connection, f"--token={token}")
     assert found["username"] == "work:anna"
     assert set(found["groups"]) == {"work:developers", "system:authenticated"}
-    for wrong in ({"aud": "wiki"}, {"team": "sales"}, {"exp": 1}):
-        token = issuer.token(**{"sub": "anna", "team": "platform", **wrong})
-        assert "Unauthorized" in asked(cluster, *way, f"--token={token}", "auth", "whoami").stderr
+    for invalid_claim in ({"aud": "wiki"}, {"team": "sales"}, {"exp": 1}):
+        token = issuer.token(**{"sub": "anna", "team": "platform", **invalid_claim})
+        assert "Unauthorized" in run_kubectl(cluster, *connection, f"--token={token}", "auth", "whoami").stderr

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Users of an etcd cluster: the steps for every difference, and their order."""
+"""etcd users and roles: the steps planned for each difference, and their order."""
 
 from __future__ import annotations
 
@@ -20,29 +20,29 @@ RANGE = ("/pg/", "/pg0", "READWRITE")
 
 
 def actual(**changes: Any) -> Actual:
-    """Return a cluster on which all is as declared, with changes."""
-    given: dict[str, Any] = {
+    """Return the state of a cluster that matches the declaration, with the given changes."""
+    defaults: dict[str, Any] = {
         "enabled": True,
         "users": {"root": ROOT, "pg": frozenset({"pg"})},
         "roles": {"root": frozenset(), "pg": frozenset({RANGE})},
         "matching": frozenset({"root", "pg"}),
     }
-    return Actual(**(given | changes))
+    return Actual(**(defaults | changes))
 
 
 @pytest.mark.parametrize(
     ("prefix", "end"),
     [("/pg/", "/pg0"), ("a", "b"), ("az", "a{"), ("/\u00e9", "/\u00ea"), ("/\u07ff", "/\u0800")],
 )
-def test_range_end(prefix: str, end: str) -> None:
+def test_range_end_covers_every_key_with_the_prefix(prefix: str, end: str) -> None:
     assert range_end(prefix) == end
     assert f"{prefix}\U0010ffff".encode() < end.encode(), "every key with the prefix is in the range"
 
 
 @pytest.mark.parametrize(
-    ("found", "users", "words"),
+    ("state", "users", "descriptions"),
     [
-        pytest.param(actual(), [PG], [], id="all is well"),
+        pytest.param(actual(), [PG], [], id="no changes"),
         pytest.param(
             Actual(),
             [],
@@ -68,15 +68,15 @@ def test_range_end(prefix: str, end: str) -> None:
             Actual(users={"root": frozenset()}),
             [],
             ["set the password of root", "add role root", "give root its role", "enable authentication"],
-            id="cut off after the first step",
+            id="interrupted after the first step",
         ),
         pytest.param(
             actual(enabled=False, matching=frozenset()),
             [PG],
             ["set the password of root", "set the password of pg", "enable authentication"],
-            id="authentication was switched off",
+            id="authentication was disabled",
         ),
-        pytest.param(actual(matching=ROOT), [PG], ["set the password of pg"], id="another password"),
+        pytest.param(actual(matching=ROOT), [PG], ["set the password of pg"], id="changed password"),
         pytest.param(
             actual(users={"root": ROOT}, roles={"root": frozenset()}, matching=ROOT),
             [PG],
@@ -90,48 +90,50 @@ def test_range_end(prefix: str, end: str) -> None:
             actual(users={"root": ROOT, "pg": frozenset({"pg", "root"})}),
             [PG],
             ["take the role root from pg"],
-            id="a role that lets it touch more",
+            id="an extra role with more privileges",
         ),
         pytest.param(
             actual(roles={"root": frozenset(), "pg": frozenset({RANGE, ("/old/", "/old0", "READWRITE")})}),
             [PG],
             ["revoke pg /old/*"],
-            id="a prefix that is not declared any more",
+            id="a prefix that is no longer declared",
         ),
         pytest.param(
             actual(roles={"root": frozenset(), "pg": frozenset({("/pg/", "/pg0", "READ")})}),
             [PG],
             ["grant pg /pg/*"],
-            id="may only read",
+            id="read-only permission",
         ),
         pytest.param(
             actual(roles={"root": frozenset(), "pg": frozenset({RANGE, ("/x", "", "READ")})}),
             [PG],
             ["revoke pg /x*"],
-            id="a single key",
+            id="permission on a single key",
         ),
         pytest.param(
             actual(),
             [User("pg", "pg-secret", ("/b/", "/a/"))],
             ["grant pg /a/*", "grant pg /b/*", "revoke pg /pg/*"],
-            id="first what is new, then what is old",
+            id="grants come before revocations",
         ),
         pytest.param(
             actual(roles={"root": frozenset({("", "\0", "READWRITE")}), "pg": frozenset({RANGE})}),
             [PG],
             [],
-            id="what etcd says of root's own role",
+            id="permissions that etcd reports for the root role",
         ),
-        pytest.param(actual(), [], [], id="users that nobody declares are left alone"),
+        pytest.param(actual(), [], [], id="undeclared users are left alone"),
     ],
 )
-def test_plan(found: Actual, users: list[User], words: list[str]) -> None:
-    assert [step.words for step in plan(found, [ADMIN, *users])] == words
+def test_plan_lists_the_steps_that_reconcile_users_and_roles(
+    state: Actual, users: list[User], descriptions: list[str]
+) -> None:
+    assert [step.words for step in plan(state, [ADMIN, *users])] == descriptions
 
 
-def test_what_is_sent() -> None:
+def test_steps_have_the_expected_api_paths_and_bodies() -> None:
     steps = {step.words: (step.path, step.body) for step in plan(Actual(), [ADMIN, PG])}
-    assert list(steps)[-1] == "enable authentication", "last, when everybody can get in"
+    assert list(steps)[-1] == "enable authentication", "enabled last, once every user can log in"
     assert steps["add user root"] == ("auth/user/add", {"name": "root", "password": "root-secret"})
     assert steps["add role pg"] == ("auth/role/add", {"name": "pg"})
     assert steps["give pg its role"] == ("auth/user/grant", {"user": "pg", "role": "pg"})
@@ -152,7 +154,7 @@ def test_what_is_sent() -> None:
     assert (strip.path, strip.body) == ("auth/user/revoke", {"name": "pg", "role": "root"})
 
 
-def test_passwords_are_in_no_text() -> None:
+def test_passwords_are_hidden_from_descriptions_and_reprs() -> None:
     steps = plan(Actual(), [ADMIN, PG])
     assert "-secret" not in "".join(step.words for step in steps) + repr(steps) + repr(PG)
 
@@ -163,10 +165,10 @@ def test_an_empty_prefix_is_refused() -> None:
 
 
 @pytest.mark.parametrize(
-    ("found", "users", "words"),
+    ("state", "users", "descriptions"),
     [
-        pytest.param(actual(), [ADMIN, User("pg", None)], ["delete user pg"], id="may not log in any more"),
-        pytest.param(actual(users={"root": ROOT}), [ADMIN, User("pg", None)], [], id="is gone"),
+        pytest.param(actual(), [ADMIN, User("pg", None)], ["delete user pg"], id="retired user is deleted"),
+        pytest.param(actual(users={"root": ROOT}), [ADMIN, User("pg", None)], [], id="retired user is already deleted"),
         pytest.param(
             actual(),
             [ADMIN, User("root_b", "other", role="root")],
@@ -177,13 +179,13 @@ def test_an_empty_prefix_is_refused() -> None:
             actual(users={"root": ROOT, "root_b": ROOT}, matching=frozenset({"root_b"}), leaking=ROOT),
             [User("root", None, role="root", former="root-secret"), User("root_b", "other", role="root")],
             ["set the password of root"],
-            id="root gives way",
+            id="root is being retired",
         ),
         pytest.param(
             actual(users={"root": ROOT, "root_b": ROOT}, matching=frozenset({"root_b"})),
             [User("root", None, role="root"), User("root_b", "other", role="root")],
             [],
-            id="root gave way",
+            id="root is already retired",
         ),
         pytest.param(
             Actual(),
@@ -196,15 +198,15 @@ def test_an_empty_prefix_is_refused() -> None:
                 "give root_b the role root",
                 "enable authentication",
             ],
-            id="a new cluster with today's secrets",
+            id="a new cluster with rotated secrets",
         ),
     ],
 )
-def test_who_gives_way(found: Actual, users: list[User], words: list[str]) -> None:
-    assert [step.words for step in plan(found, users)] == words
+def test_plan_adds_and_retires_users_during_rotation(state: Actual, users: list[User], descriptions: list[str]) -> None:
+    assert [step.words for step in plan(state, users)] == descriptions
 
 
-def test_nobody_knows_what_root_gets() -> None:
-    gone = User("root", None, role="root", former="root-secret")
-    [step] = plan(actual(leaking=ROOT), [gone], draw=lambda: "drawn")
+def test_retired_root_gets_a_random_password() -> None:
+    retired = User("root", None, role="root", former="root-secret")
+    [step] = plan(actual(leaking=ROOT), [retired], draw=lambda: "drawn")
     assert step.body == {"name": "root", "password": "drawn"}

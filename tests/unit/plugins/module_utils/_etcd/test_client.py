@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The client of etcd's JSON gateway against real TLS on this machine: who is asked, in which order, each refusal."""
+"""The client of etcd's JSON gateway against local TLS servers: endpoint selection, failover order and errors."""
 
 from __future__ import annotations
 
@@ -50,29 +50,29 @@ from ansible_collections.holdfast.platform.plugins.module_utils._host.wait impor
 
 
 @dataclass(frozen=True)
-class No:
-    """A refusal: HTTP status and body, as the gateway sends them."""
+class ErrorResponse:
+    """An error response: HTTP status and body, as the gateway sends them."""
 
     status: int
     body: bytes
 
     @classmethod
-    def of(cls, code: int, words: str, key: str = "error") -> No:
-        """Make one with a gRPC code."""
+    def of(cls, code: int, message: str, key: str = "error") -> ErrorResponse:
+        """Build an error response with a gRPC code."""
         return cls(
-            {UNAVAILABLE: 503, DEADLINE_EXCEEDED: 504}.get(code, 400), json.dumps({key: words, "code": code}).encode()
+            {UNAVAILABLE: 503, DEADLINE_EXCEEDED: 504}.get(code, 400), json.dumps({key: message, "code": code}).encode()
         )
 
 
-NO_LEADER = No.of(UNAVAILABLE, "etcdserver: no leader")
-NOT_ENABLED = No.of(FAILED_PRECONDITION, "etcdserver: authentication is not enabled")
-WRONG_PASSWORD = No.of(INVALID_ARGUMENT, "etcdserver: authentication failed, invalid user ID or password")
-GARBAGE = No(0, b"garbage\r\n\r\n")
+NO_LEADER = ErrorResponse.of(UNAVAILABLE, "etcdserver: no leader")
+NOT_ENABLED = ErrorResponse.of(FAILED_PRECONDITION, "etcdserver: authentication is not enabled")
+WRONG_PASSWORD = ErrorResponse.of(INVALID_ARGUMENT, "etcdserver: authentication failed, invalid user ID or password")
+GARBAGE = ErrorResponse(0, b"garbage\r\n\r\n")
 
 
 @dataclass
 class Etcd:
-    """One endpoint: what it answers on each path, and what it was asked as (path, token, body)."""
+    """A fake endpoint: its response for each path, and the requests it received as (path, token, body)."""
 
     url: str = ""
     answers: dict[str, Any] = field(default_factory=dict)
@@ -106,9 +106,9 @@ def _handler(etcd: Etcd) -> type[BaseHTTPRequestHandler]:
             if answer is GARBAGE:
                 self.wfile.write(GARBAGE.body)
                 return
-            self.send_response(answer.status if isinstance(answer, No) else 200)
+            self.send_response(answer.status if isinstance(answer, ErrorResponse) else 200)
             self.end_headers()
-            self.wfile.write(answer.body if isinstance(answer, No) else json.dumps(answer).encode())
+            self.wfile.write(answer.body if isinstance(answer, ErrorResponse) else json.dumps(answer).encode())
 
         def log_message(self, *_: object) -> None:
             pass
@@ -147,17 +147,17 @@ def _pair(path: Path, issuer: tuple[x509.Certificate, ec.EllipticCurvePrivateKey
 
 @pytest.fixture(scope="module")
 def files(tmp_path_factory: pytest.TempPathFactory) -> Files:
-    """Make a site's CA with a certificate of an etcd member, and return the client's files."""
+    """Create a site CA and an etcd member certificate, and return the client's TLS files."""
     path = tmp_path_factory.mktemp("tls")
-    authority = _pair(path / "ca", None)
-    _pair(path / "etcd", authority)
+    ca = _pair(path / "ca", None)
+    _pair(path / "etcd", ca)
     _pair(path / "stranger", None)
     return {"ca": str(path / "ca.crt"), "certificate": str(path / "etcd.crt"), "key": str(path / "etcd.key")}
 
 
 @pytest.fixture
 def start(files: Files) -> Iterator[Start]:
-    """Start endpoints, each with its answers by path. Clients need a certificate of the CA, as with etcd."""
+    """Start endpoints, each with its responses by path. Like etcd, they require a client certificate from the CA."""
     running = []
     tls = ssl.create_default_context(ssl.Purpose.CLIENT_AUTH, cafile=files["ca"])
     tls.verify_mode = ssl.CERT_REQUIRED
@@ -179,76 +179,86 @@ def start(files: Files) -> Iterator[Start]:
 
 
 @pytest.fixture
-def nobody() -> str:
+def dead_endpoint() -> str:
     """Return an address at which nothing listens."""
     with socket.socket() as free:
         free.bind(("127.0.0.1", 0))
         return f"https://127.0.0.1:{free.getsockname()[1]}"
 
 
-@pytest.mark.parametrize("words", ["", "/holdfast/", "zürich"])
-def test_texts(words: str) -> None:
-    assert plain(text(words)) == words
+@pytest.mark.parametrize("message", ["", "/holdfast/", "zürich"])
+def test_strings_round_trip_through_base64(message: str) -> None:
+    assert plain(text(message)) == message
     assert text("foo") == "Zm9v", "as in the examples of etcd's documentation"
 
 
 @pytest.mark.parametrize(
     ("answer", "problem"),
     [
-        pytest.param({"count": "0"}, None, id="in"),
-        pytest.param(No.of(3, "etcdserver: revision of auth store is old", "message"), None, id="read, and too old"),
-        pytest.param(No.of(UNAUTHENTICATED, "etcdserver: invalid auth token"), UNAUTHENTICATED, id="of another key"),
-        pytest.param(NO_LEADER, UNAVAILABLE, id="can't tell"),
+        pytest.param({"count": "0"}, None, id="token accepted"),
+        pytest.param(
+            ErrorResponse.of(3, "etcdserver: revision of auth store is old", "message"),
+            None,
+            id="signature valid, auth revision too old",
+        ),
+        pytest.param(
+            ErrorResponse.of(UNAUTHENTICATED, "etcdserver: invalid auth token"),
+            UNAUTHENTICATED,
+            id="signed with another key",
+        ),
+        pytest.param(NO_LEADER, UNAVAILABLE, id="no leader"),
     ],
 )
-def test_whether_a_member_signs_with_a_key(start: Start, files: Files, answer: Any, problem: int | None) -> None:
-    one = start(kv__range=answer)
-    client = Client([one.url], **files)
+def test_signing_key_is_probed_with_a_short_lived_jwt(
+    start: Start, files: Files, answer: Any, problem: int | None
+) -> None:
+    server_a = start(kv__range=answer)
+    client = Client([server_a.url], **files)
     if problem is None:
         client.knows("key", "root")
     else:
         with pytest.raises(Refused) as refused:
             client.knows("key", "root")
         assert refused.value.code == problem
-    (_, token, _) = one.asked[0]
+    (_, token, _) = server_a.asked[0]
     head, claims, signature = str(token).split(".")
     expected = hmac.new(b"key", f"{head}.{claims}".encode(), hashlib.sha256).digest()
     assert base64.urlsafe_b64decode(f"{signature}==") == expected
     assert json.loads(base64.urlsafe_b64decode(f"{head}==")) == {"alg": "HS256", "typ": "JWT"}
-    said = json.loads(base64.urlsafe_b64decode(f"{claims}=="))
-    assert (said["username"], said["revision"]) == ("root", 1)
-    assert 0 < said["exp"] - time.time() <= 60
+    payload = json.loads(base64.urlsafe_b64decode(f"{claims}=="))
+    assert (payload["username"], payload["revision"]) == ("root", 1)
+    assert 0 < payload["exp"] - time.time() <= 60
 
 
-def test_a_member_that_does_not_answer_says_nothing_of_a_key(nobody: str, files: Files) -> None:
+def test_signing_key_probe_fails_for_an_unreachable_member(dead_endpoint: str, files: Files) -> None:
     with pytest.raises(Unreachable, match="127"):
-        Client([nobody], **files).knows("key", "root")
+        Client([dead_endpoint], **files).knows("key", "root")
 
 
-def test_the_first_that_answers_stays_the_first(start: Start, nobody: str, files: Files) -> None:
-    one, two = start(kv__range={"count": "1"}), start(kv__range={"count": "2"})
-    client = Client([nobody, one.url, two.url], **files)
+def test_first_responding_endpoint_is_preferred_afterwards(start: Start, dead_endpoint: str, files: Files) -> None:
+    server_a, server_b = start(kv__range={"count": "1"}), start(kv__range={"count": "2"})
+    client = Client([dead_endpoint, server_a.url, server_b.url], **files)
     assert client.post("kv/range", {"key": text("a")}) == {"count": "1"}
-    assert client.endpoints == [one.url, nobody, two.url]
+    assert client.endpoints == [server_a.url, dead_endpoint, server_b.url]
     assert client.post("kv/range") == {"count": "1"}
-    assert (one.asked, two.asked) == ([("kv/range", None, {"key": text("a")}), ("kv/range", None, {})], [])
+    assert (server_a.asked, server_b.asked) == ([("kv/range", None, {"key": text("a")}), ("kv/range", None, {})], [])
 
 
-def test_a_proxy_of_the_environment_is_not_asked(start: Start, files: Files, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_proxy_from_the_environment_is_ignored(start: Start, files: Files, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setenv("https_proxy", "http://127.0.0.1:9")
     assert Client([start(x={}).url], **files).post("x") == {}
 
 
-def test_a_member_that_is_silent(start: Start, files: Files) -> None:
+def test_client_fails_over_when_a_member_times_out(start: Start, files: Files) -> None:
     with socket.socket() as silent:
         silent.bind(("127.0.0.1", 0))
         silent.listen()
-        one = start(x={})
-        client = Client([f"https://127.0.0.1:{silent.getsockname()[1]}", one.url], **files, timeout=0.3)
+        server_a = start(x={})
+        client = Client([f"https://127.0.0.1:{silent.getsockname()[1]}", server_a.url], **files, timeout=0.3)
         assert client.post("x") == {}
 
 
-def test_a_member_gets_time_to_hash_a_password(start: Start, files: Files) -> None:
+def test_authentication_gets_a_longer_timeout_for_password_hashing(start: Start, files: Files) -> None:
     def after(seconds: float) -> Callable[[Any], dict[str, str]]:
         def answer(_: Any) -> dict[str, str]:
             time.sleep(seconds)
@@ -256,72 +266,85 @@ def test_a_member_gets_time_to_hash_a_password(start: Start, files: Files) -> No
 
         return answer
 
-    one = start(auth__authenticate=after(1.5), x=after(3))
+    server_a = start(auth__authenticate=after(1.5), x=after(3))
     other = start(auth__authenticate={"token": "t"}, x={"y": 1})
-    client = Client([one.url, other.url], **files, timeout=1, user="u", password="p")
+    client = Client([server_a.url, other.url], **files, timeout=1, user="u", password="p")
     assert client.post("x") == {"y": 1}
-    assert [path for path, _, _ in one.asked] == ["auth/authenticate", "x"]
+    assert [path for path, _, _ in server_a.asked] == ["auth/authenticate", "x"]
 
 
 @pytest.mark.parametrize(
-    "first", [GARBAGE, NO_LEADER, No.of(DEADLINE_EXCEEDED, "context deadline exceeded")], ids=["garbage", "14", "4"]
+    "first_response",
+    [GARBAGE, NO_LEADER, ErrorResponse.of(DEADLINE_EXCEEDED, "context deadline exceeded")],
+    ids=["garbage", "14", "4"],
 )
-def test_a_member_that_can_not_serve_is_passed_over(start: Start, files: Files, first: No) -> None:
-    one, two = start(x=first), start(x={"y": 1})
-    client = Client([one.url, two.url], **files)
+def test_client_fails_over_when_a_member_cannot_serve(
+    start: Start, files: Files, first_response: ErrorResponse
+) -> None:
+    server_a, server_b = start(x=first_response), start(x={"y": 1})
+    client = Client([server_a.url, server_b.url], **files)
     assert client.post("x") == {"y": 1}
-    assert client.endpoints == [two.url, one.url]
+    assert client.endpoints == [server_b.url, server_a.url]
 
 
-TIMED_OUT = No.of(UNAVAILABLE, "etcdserver: request timed out")
-UNHEALTHY = No.of(UNAVAILABLE, "etcdserver: unhealthy cluster")
-NO_LEASE = No.of(NOT_FOUND, "etcdserver: requested lease not found")
+TIMED_OUT = ErrorResponse.of(UNAVAILABLE, "etcdserver: request timed out")
+UNHEALTHY = ErrorResponse.of(UNAVAILABLE, "etcdserver: unhealthy cluster")
+NO_LEASE = ErrorResponse.of(NOT_FOUND, "etcdserver: requested lease not found")
 
 
-@pytest.mark.parametrize("first", [GARBAGE, TIMED_OUT], ids=["cut off", "timed out"])
-def test_a_write_without_an_answer_is_not_repeated(start: Start, nobody: str, files: Files, first: No) -> None:
-    one, two = start(auth__user__add=first, kv__put=first), start(auth__user__add={}, kv__put={})
-    client = Client([nobody, one.url, two.url], **files)
+@pytest.mark.parametrize("first_response", [GARBAGE, TIMED_OUT], ids=["invalid response", "timed out"])
+def test_non_idempotent_write_with_unknown_outcome_is_not_retried(
+    start: Start, dead_endpoint: str, files: Files, first_response: ErrorResponse
+) -> None:
+    server_a, server_b = (
+        start(auth__user__add=first_response, kv__put=first_response),
+        start(auth__user__add={}, kv__put={}),
+    )
+    client = Client([dead_endpoint, server_a.url, server_b.url], **files)
     with pytest.raises(Unsure):
         client.post("auth/user/add")
-    assert two.asked == []
-    assert client.post("kv/put") == {}, "this one says what is to be"
+    assert server_b.asked == []
+    assert client.post("kv/put") == {}, "a put is idempotent, so it is retried"
 
 
-@pytest.mark.parametrize("first", [NO_LEADER, UNHEALTHY, None])
-def test_a_write_that_was_not_tried_is_repeated(start: Start, nobody: str, files: Files, first: No | None) -> None:
-    two = start(auth__user__add={"y": 1})
-    client = Client([start(auth__user__add=first).url if first else nobody, two.url], **files)
+@pytest.mark.parametrize("first_response", [NO_LEADER, UNHEALTHY, None])
+def test_write_that_etcd_never_attempted_is_retried(
+    start: Start, dead_endpoint: str, files: Files, first_response: ErrorResponse | None
+) -> None:
+    server_b = start(auth__user__add={"y": 1})
+    client = Client(
+        [start(auth__user__add=first_response).url if first_response else dead_endpoint, server_b.url], **files
+    )
     assert client.post("auth/user/add") == {"y": 1}
 
 
-def test_members_change_when_etcd_lets_them(start: Start, files: Files) -> None:
+def test_membership_change_is_retried_while_the_cluster_is_unhealthy(start: Start, files: Files) -> None:
     answers: list[Any] = [UNHEALTHY, UNHEALTHY, {}]
     waited: list[float] = []
-    one = start(cluster__member__add=lambda _: answers.pop(0), cluster__member__list=MEMBERS)
-    client = Client([one.url], **files)
+    server_a = start(cluster__member__add=lambda _: answers.pop(0), cluster__member__list=MEMBERS)
+    client = Client([server_a.url], **files)
     client.clock = Clock(lambda: sum(waited), waited.append)
     assert client.add("https://10.0.4.11:2380") == PARSED
     assert len(waited) == 2
-    one.answers["cluster/member/remove"] = UNHEALTHY
+    server_a.answers["cluster/member/remove"] = UNHEALTHY
     with pytest.raises(Refused, match="unhealthy cluster"):
         client.remove("13")
     assert sum(waited) >= 30
 
 
-def test_a_change_of_members_without_an_answer_is_looked_up(start: Start, files: Files) -> None:
-    one = start(cluster__member__add=GARBAGE, cluster__member__remove=GARBAGE, cluster__member__list=MEMBERS)
-    client = Client([one.url], **files)
+def test_membership_change_with_lost_response_is_checked_in_member_list(start: Start, files: Files) -> None:
+    server_a = start(cluster__member__add=GARBAGE, cluster__member__remove=GARBAGE, cluster__member__list=MEMBERS)
+    client = Client([server_a.url], **files)
     assert client.add("https://10.0.3.11:2380") == PARSED
     client.remove("14")
     for change in (lambda: client.add("https://10.0.4.11:2380"), lambda: client.remove("13")):
         with pytest.raises(Unsure):
             change()
-    assert [path for path, _, _ in one.asked].count("cluster/member/add") == 2
+    assert [path for path, _, _ in server_a.asked].count("cluster/member/add") == 2
 
 
-def test_the_leader_is_asked_for_a_vote(start: Start, files: Files) -> None:
-    """Another member would ask it without a user, and for ever. The members are read once."""
+def test_learner_promotion_is_sent_to_the_leader(start: Start, files: Files) -> None:
+    """A follower would forward the request without a user, and retry forever. The member list is read once."""
     leader = start(**{"cluster/member/promote": {}})
     learner = {"ID": "3", "name": "c", "peerURLs": ["https://10.0.3.11:2380"], "isLearner": True}
     members = {"members": [{"ID": "2", "name": "b", "clientURLs": [leader.url]}, learner]}
@@ -332,71 +355,75 @@ def test_the_leader_is_asked_for_a_vote(start: Start, files: Files) -> None:
     assert [path for path, _, _ in other.asked] == ["cluster/member/list", "maintenance/status"]
 
 
-def test_a_lease_that_is_not_there_has_ended(start: Start, files: Files) -> None:
-    one = start(lease__revoke=NO_LEASE)
-    end_lease(Client([one.url], **files), "7")
-    one.answers["lease/revoke"] = NO_LEADER
+def test_revoking_a_missing_lease_succeeds(start: Start, files: Files) -> None:
+    server_a = start(lease__revoke=NO_LEASE)
+    end_lease(Client([server_a.url], **files), "7")
+    server_a.answers["lease/revoke"] = NO_LEADER
     with pytest.raises(Refused):
-        end_lease(Client([one.url], **files), "7")
+        end_lease(Client([server_a.url], **files), "7")
 
 
-def test_nobody_answers(nobody: str, files: Files) -> None:
-    with pytest.raises(Unreachable, match=f"^no etcd member answered: {nobody}: .*refused; {nobody}: .*refused"):
-        Client([nobody, nobody], **files).post("x")
+def test_unreachable_error_lists_every_endpoint(dead_endpoint: str, files: Files) -> None:
+    with pytest.raises(
+        Unreachable, match=f"^no etcd member answered: {dead_endpoint}: .*refused; {dead_endpoint}: .*refused"
+    ):
+        Client([dead_endpoint, dead_endpoint], **files).post("x")
 
 
-def test_nobody_to_ask(files: Files) -> None:
+def test_empty_endpoint_list_is_unreachable(files: Files) -> None:
     with pytest.raises(Unreachable):
         Client([], **files).post("x")
 
 
 @pytest.mark.parametrize(
-    ("refusal", "code", "words"),
+    ("refusal", "code", "message"),
     [
         (WRONG_PASSWORD, INVALID_ARGUMENT, "invalid user ID or password"),
-        (No.of(5, "etcdserver: member not found", "message"), 5, "member not found"),
-        (No(404, b"404 page not found"), -1, "404 page not found"),
-        (No(502, b"\xff"), -1, "\N{REPLACEMENT CHARACTER}"),
+        (ErrorResponse.of(5, "etcdserver: member not found", "message"), 5, "member not found"),
+        (ErrorResponse(404, b"404 page not found"), -1, "404 page not found"),
+        (ErrorResponse(502, b"\xff"), -1, "\N{REPLACEMENT CHARACTER}"),
     ],
 )
-def test_refused(start: Start, files: Files, refusal: No, code: int, words: str) -> None:
-    one, two = start(x=refusal), start(x={})
+def test_error_response_is_raised_without_failover(
+    start: Start, files: Files, refusal: ErrorResponse, code: int, message: str
+) -> None:
+    server_a, server_b = start(x=refusal), start(x={})
     with pytest.raises(Refused) as caught:
-        Client([one.url, two.url], **files).post("x")
+        Client([server_a.url, server_b.url], **files).post("x")
     assert caught.value.code == code
-    assert str(caught.value).startswith(f"etcd {one.url} refused x: ")
-    assert str(caught.value).endswith(words)
-    assert two.asked == [], "a no is an answer"
+    assert str(caught.value).startswith(f"etcd {server_a.url} refused x: ")
+    assert str(caught.value).endswith(message)
+    assert server_b.asked == [], "an error response is final"
 
 
-def test_nobody_can_serve(start: Start, nobody: str, files: Files) -> None:
-    one = start(x=NO_LEADER)
+def test_no_leader_error_is_raised_when_no_member_can_serve(start: Start, dead_endpoint: str, files: Files) -> None:
+    server_a = start(x=NO_LEADER)
     with pytest.raises(Refused, match="no leader") as caught:
-        Client([nobody, one.url, nobody], **files).post("x")
+        Client([dead_endpoint, server_a.url, dead_endpoint], **files).post("x")
     assert caught.value.code == UNAVAILABLE
 
 
 @pytest.mark.parametrize("missing", ["ca", "certificate", "key"])
-def test_a_file_that_is_missing(nobody: str, files: Files, missing: str) -> None:
+def test_missing_tls_file_is_reported(dead_endpoint: str, files: Files, missing: str) -> None:
     with pytest.raises(Unreachable, match="the certificates of the etcd client can't be read"):
-        Client([nobody], **(files | {missing: "/nowhere"})).post("x")
+        Client([dead_endpoint], **(files | {missing: "/nowhere"})).post("x")
 
 
-def test_a_stranger_is_no_member(start: Start, files: Files) -> None:
-    stranger = files | {"ca": files["ca"].replace("ca.crt", "stranger.crt")}
+def test_server_certificate_from_an_untrusted_ca_is_rejected(start: Start, files: Files) -> None:
+    wrong_ca = files | {"ca": files["ca"].replace("ca.crt", "stranger.crt")}
     with pytest.raises(Unreachable, match=r"CERTIFICATE_VERIFY_FAILED|certificate verify failed"):
-        Client([start(x={}).url], **stranger).post("x")
+        Client([start(x={}).url], **wrong_ca).post("x")
 
 
-# Logging in
+# Authentication
 
 
-def test_one_token_for_all_calls(start: Start, files: Files) -> None:
-    one = start(auth__authenticate={"token": "t1"}, x={})
-    client = Client([one.url], **files, user="root", password="s3cret")
+def test_auth_token_is_reused_across_requests(start: Start, files: Files) -> None:
+    server_a = start(auth__authenticate={"token": "t1"}, x={})
+    client = Client([server_a.url], **files, user="root", password="s3cret")
     client.post("x", {"a": 1})
     client.post("x")
-    assert one.asked == [
+    assert server_a.asked == [
         ("auth/authenticate", None, {"name": "root", "password": "s3cret"}),
         ("x", "t1", {"a": 1}),
         ("x", "t1", {}),
@@ -404,27 +431,31 @@ def test_one_token_for_all_calls(start: Start, files: Files) -> None:
 
 
 def test_no_token_is_needed_while_authentication_is_off(start: Start, files: Files) -> None:
-    one = start(auth__authenticate=NOT_ENABLED, x={})
-    client = Client([one.url], **files, user="root", password="s3cret")
+    server_a = start(auth__authenticate=NOT_ENABLED, x={})
+    client = Client([server_a.url], **files, user="root", password="s3cret")
     client.post("x")
     client.post("x")
-    assert [(path, token) for path, token, _ in one.asked] == [("auth/authenticate", None), ("x", None), ("x", None)]
+    assert [(path, token) for path, token, _ in server_a.asked] == [
+        ("auth/authenticate", None),
+        ("x", None),
+        ("x", None),
+    ]
 
 
-def test_a_wrong_password(start: Start, files: Files) -> None:
-    one = start(auth__authenticate=WRONG_PASSWORD)
+def test_wrong_password_is_refused_and_not_shown_in_the_error(start: Start, files: Files) -> None:
+    server_a = start(auth__authenticate=WRONG_PASSWORD)
     with pytest.raises(Refused, match="invalid user ID or password") as caught:
-        Client([one.url], **files, user="root", password="wr0ng").post("x")
+        Client([server_a.url], **files, user="root", password="wr0ng").post("x")
     assert "wr0ng" not in str(caught.value)
 
 
-def test_logging_in_where_there_is_a_leader(start: Start, files: Files) -> None:
-    one, two = start(auth__authenticate=NO_LEADER), start(auth__authenticate={"token": "t2"}, x={})
-    Client([one.url, two.url], **files, user="root", password="s3cret").post("x")
-    assert [(path, token) for path, token, _ in two.asked] == [("auth/authenticate", None), ("x", "t2")]
+def test_authentication_fails_over_to_a_member_with_a_leader(start: Start, files: Files) -> None:
+    server_a, server_b = start(auth__authenticate=NO_LEADER), start(auth__authenticate={"token": "t2"}, x={})
+    Client([server_a.url, server_b.url], **files, user="root", password="s3cret").post("x")
+    assert [(path, token) for path, token, _ in server_b.asked] == [("auth/authenticate", None), ("x", "t2")]
 
 
-# What the cluster says
+# Members, status and alarms
 
 MEMBERS = {
     "header": {"cluster_id": "1", "member_id": "11", "raft_term": "2"},
@@ -441,13 +472,13 @@ PARSED = [
 ]
 
 
-def test_members(start: Start, files: Files) -> None:
-    one = start(cluster__member__list=MEMBERS, cluster__member__add={}, cluster__member__remove={})
-    client = Client([one.url], **files)
+def test_members_are_listed_added_as_learners_and_removed(start: Start, files: Files) -> None:
+    server_a = start(cluster__member__list=MEMBERS, cluster__member__add={}, cluster__member__remove={})
+    client = Client([server_a.url], **files)
     assert client.members() == PARSED
     assert client.add("https://10.0.4.11:2380") == PARSED
     client.remove("13")
-    assert [(path, body) for path, _, body in one.asked] == [
+    assert [(path, body) for path, _, body in server_a.asked] == [
         ("cluster/member/list", {"linearizable": True}),
         ("cluster/member/add", {"peerURLs": ["https://10.0.4.11:2380"], "isLearner": True}),
         ("cluster/member/list", {"linearizable": True}),
@@ -457,18 +488,20 @@ def test_members(start: Start, files: Files) -> None:
 
 @pytest.mark.parametrize(
     ("answer", "members"),
-    [(MEMBERS, PARSED), (NO_LEADER, None), (No.of(DEADLINE_EXCEEDED, "too slow"), None)],
+    [(MEMBERS, PARSED), (NO_LEADER, None), (ErrorResponse.of(DEADLINE_EXCEEDED, "too slow"), None)],
     ids=["cluster", "no leader", "too slow"],
 )
-def test_living(start: Start, files: Files, answer: Any, members: list[Member] | None) -> None:
+def test_live_members_are_none_without_a_working_leader(
+    start: Start, files: Files, answer: Any, members: list[Member] | None
+) -> None:
     assert living(Client([start(cluster__member__list=answer).url], **files)) == members
 
 
-def test_living_with_nobody_there(nobody: str, files: Files) -> None:
-    assert living(Client([nobody], **files)) is None
+def test_live_members_are_none_when_no_endpoint_responds(dead_endpoint: str, files: Files) -> None:
+    assert living(Client([dead_endpoint], **files)) is None
 
 
-def test_living_is_not_denied_by_a_wrong_password(start: Start, files: Files) -> None:
+def test_wrong_password_is_not_mistaken_for_a_missing_cluster(start: Start, files: Files) -> None:
     client = Client([start(auth__authenticate=WRONG_PASSWORD).url], **files, user="root", password="x")
     with pytest.raises(Refused):
         living(client)
@@ -493,14 +526,14 @@ STATUS = {
         pytest.param(
             {"header": {"member_id": "11"}, "version": "3.4.23"},
             Status("", "11", "0", "3.4.23", 0, 0, 0, False),
-            id="zeros are left out",
+            id="zero values are omitted",
         ),
     ],
 )
-def test_status(start: Start, files: Files, answer: dict[str, Any], status: Status) -> None:
-    one = start(maintenance__status=answer)
-    found = Client([one.url], **files).status()
-    assert found == Status(**(vars(status) | {"endpoint": one.url}))
+def test_member_status_is_parsed(start: Start, files: Files, answer: dict[str, Any], status: Status) -> None:
+    server_a = start(maintenance__status=answer)
+    found = Client([server_a.url], **files).status()
+    assert found == Status(**(vars(status) | {"endpoint": server_a.url}))
 
 
 @pytest.mark.parametrize(
@@ -511,7 +544,9 @@ def test_status(start: Start, files: Files, answer: dict[str, Any], status: Stat
         ({"alarms": [{}]}, ["NONE on member ?"]),
     ],
 )
-def test_alarms(start: Start, files: Files, answer: dict[str, Any], alarms: list[str]) -> None:
+def test_alarms_are_listed_with_their_member(
+    start: Start, files: Files, answer: dict[str, Any], alarms: list[str]
+) -> None:
     assert Client([start(maintenance__alarm=answer).url], **files).alarms() == alarms
 
 
@@ -519,7 +554,7 @@ def test_alarms(start: Start, files: Files, answer: dict[str, Any], alarms: list
 
 
 def login(body: dict[str, str]) -> Any:
-    """Answer as an etcd on which the password of everybody is `right`."""
+    """Respond like an etcd on which every user's password is `right`."""
     return {"token": f"of {body['name']}"} if body["password"] == "right" else WRONG_PASSWORD
 
 
@@ -534,8 +569,10 @@ PERMISSIONS = {
 
 
 @pytest.mark.parametrize(("password", "matching"), [("right", {"root", "pg"}), ("wrong", {"root"})])
-def test_users_are_read(start: Start, files: Files, password: str, matching: set[str]) -> None:
-    one = start(
+def test_declared_users_roles_and_password_matches_are_read(
+    start: Start, files: Files, password: str, matching: set[str]
+) -> None:
+    server_a = start(
         auth__authenticate=login,
         auth__status={"enabled": True},
         auth__user__list={"users": ["other", "pg", "root"]},
@@ -543,7 +580,7 @@ def test_users_are_read(start: Start, files: Files, password: str, matching: set
         auth__user__get=lambda body: {"roles": [body["name"]]},
         auth__role__get=lambda body: PERMISSIONS if body["role"] == "pg" else {},
     )
-    client = Client([one.url], **files, user="root", password="right")
+    client = Client([server_a.url], **files, user="root", password="right")
     users = [User("root", "right", role="root"), User("pg", password, ("/pg/",)), User("new", password)]
     assert auth.read(client, files, users) == auth.Actual(
         enabled=True,
@@ -554,27 +591,27 @@ def test_users_are_read(start: Start, files: Files, password: str, matching: set
         },
         matching=frozenset(matching),
     )
-    tried = [body["name"] for path, _, body in one.asked if path == "auth/authenticate"]
-    assert tried == ["root", "root", "pg"], "a user that does not exist is not tried"
+    tried = [body["name"] for path, _, body in server_a.asked if path == "auth/authenticate"]
+    assert tried == ["root", "root", "pg"], "no login is attempted for a user that does not exist"
 
 
-def test_users_are_looked_up_when_an_answer_was_lost(start: Start, files: Files) -> None:
-    one = start(auth__user__add=GARBAGE, auth__user__grant={})
-    client = Client([one.url], **files)
+def test_auth_steps_are_replanned_after_a_lost_response(start: Start, files: Files) -> None:
+    server_a = start(auth__user__add=GARBAGE, auth__user__grant={})
+    client = Client([server_a.url], **files)
     add, grant = auth.Step("auth/user/add", {}), auth.Step("auth/user/grant", {})
     auth.carry_out(client, [add, grant], lambda: [grant])
-    assert [path for path, _, _ in one.asked] == ["auth/user/add", "auth/user/grant"]
+    assert [path for path, _, _ in server_a.asked] == ["auth/user/add", "auth/user/grant"]
     with pytest.raises(Unsure):
         auth.carry_out(client, [add], lambda: [add])
 
 
-def test_users_of_a_fresh_cluster(start: Start, files: Files) -> None:
-    one = start(auth__authenticate=NOT_ENABLED, auth__status={}, auth__user__list={}, auth__role__list={})
-    client = Client([one.url], **files, user="root", password="s3cret")
+def test_new_cluster_has_no_users_or_roles(start: Start, files: Files) -> None:
+    server_a = start(auth__authenticate=NOT_ENABLED, auth__status={}, auth__user__list={}, auth__role__list={})
+    client = Client([server_a.url], **files, user="root", password="s3cret")
     assert auth.read(client, files, [User("pg", "x")]) == auth.Actual()
 
 
-def test_logging_in_that_fails_otherwise_is_told(start: Start, files: Files) -> None:
+def test_login_check_raises_errors_other_than_a_wrong_password(start: Start, files: Files) -> None:
     with pytest.raises(Refused, match="no leader"):
         auth.login_works([start(auth__authenticate=NO_LEADER).url], files, "pg", "x")
 
@@ -582,26 +619,26 @@ def test_logging_in_that_fails_otherwise_is_told(start: Start, files: Files) -> 
 # Health
 
 
-def test_health_is_read(start: Start, nobody: str, files: Files) -> None:
-    one = start(
+def test_health_reading_covers_status_members_alarms_and_auth(start: Start, dead_endpoint: str, files: Files) -> None:
+    server_a = start(
         auth__authenticate=login,
         maintenance__status=STATUS,
         cluster__member__list=MEMBERS,
         maintenance__alarm={},
-        auth__user__list=No.of(INVALID_ARGUMENT, "etcdserver: user name is empty"),
+        auth__user__list=ErrorResponse.of(INVALID_ARGUMENT, "etcdserver: user name is empty"),
     )
-    clients = {url: Client([url], **files, user="root", password="right") for url in (nobody, one.url)}
-    reading = health.read(clients, Client([one.url], **files))
-    assert isinstance(reading.answers[one.url], Status)
-    assert "no etcd member answered" in str(reading.answers[nobody])
+    clients = {url: Client([url], **files, user="root", password="right") for url in (dead_endpoint, server_a.url)}
+    reading = health.read(clients, Client([server_a.url], **files))
+    assert isinstance(reading.answers[server_a.url], Status)
+    assert "no etcd member answered" in str(reading.answers[dead_endpoint])
     assert (reading.members, reading.alarms, reading.open_door, reading.error) == (PARSED, [], False, "")
-    assert one.asked[-1][:2] == ("auth/user/list", None)
-    one.answers["auth/user/list"] = {"users": ["root"]}
-    assert health.read(clients, Client([one.url], **files)).open_door
-    one.answers["maintenance/alarm"] = No.of(7, "etcdserver: permission denied")
-    assert "permission denied" in health.read(clients, Client([one.url], **files)).error
+    assert server_a.asked[-1][:2] == ("auth/user/list", None)
+    server_a.answers["auth/user/list"] = {"users": ["root"]}
+    assert health.read(clients, Client([server_a.url], **files)).open_door
+    server_a.answers["maintenance/alarm"] = ErrorResponse.of(7, "etcdserver: permission denied")
+    assert "permission denied" in health.read(clients, Client([server_a.url], **files)).error
 
 
-def test_health_with_nobody_there(nobody: str, files: Files) -> None:
-    reading = health.read({nobody: Client([nobody], **files)}, Client([nobody], **files))
+def test_health_reading_has_an_error_when_no_endpoint_responds(dead_endpoint: str, files: Files) -> None:
+    reading = health.read({dead_endpoint: Client([dead_endpoint], **files)}, Client([dead_endpoint], **files))
     assert "no etcd member answered" in reading.error

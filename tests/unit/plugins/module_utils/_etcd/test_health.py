@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What counts as wrong with an etcd cluster, and the words for it."""
+"""etcd cluster health problems and their messages."""
 
 from __future__ import annotations
 
@@ -26,8 +26,8 @@ HEALTHY = Reading(MEMBERS, STATUSES)
 QUOTA = 1000
 
 
-def answers(**changes: Any) -> dict[str, Status | str]:
-    """Return everybody's answer: a status with changes, or the text that is given instead, by member."""
+def responses(**changes: Any) -> dict[str, Status | str]:
+    """Return each member's response: its status with the given changes, or an error message in its place."""
     result: dict[str, Status | str] = {}
     for name, url in EXPECTED.items():
         change = changes.get(name, {})
@@ -42,17 +42,17 @@ def answers(**changes: Any) -> dict[str, Status | str]:
         pytest.param(
             Reading(error="no etcd member answered: x: refused"),
             ["the cluster can't be read: no etcd member answered: x: refused"],
-            id="nobody answers",
+            id="no member responds",
         ),
         pytest.param(
-            replace(HEALTHY, answers=answers(a1="no etcd member answered: timed out")),
+            replace(HEALTHY, answers=responses(a1="no etcd member answered: timed out")),
             ["a1 does not answer: no etcd member answered: timed out"],
-            id="one is down",
+            id="a member is down",
         ),
         pytest.param(
-            replace(HEALTHY, members=MEMBERS[1:], answers=answers(a1="refused")),
+            replace(HEALTHY, members=MEMBERS[1:], answers=responses(a1="refused")),
             ["a1 is not a member of the cluster", "a1 does not answer: refused"],
-            id="one was removed",
+            id="a member was removed",
         ),
         pytest.param(
             replace(HEALTHY, members=[replace(MEMBERS[0], learner=True), *MEMBERS[1:]]),
@@ -62,33 +62,37 @@ def answers(**changes: Any) -> dict[str, Status | str]:
         pytest.param(
             replace(HEALTHY, members=[*MEMBERS, Member("9", "d1", (), ()), Member("8", "", (), ())]),
             ["d1 is a member, and nobody declared it", "(not started) is a member, and nobody declared it"],
-            id="strangers",
+            id="undeclared members",
         ),
         pytest.param(
-            replace(HEALTHY, answers=answers(a1={"leader": "0"}, b1={"leader": "0"}, c1={"leader": "0"})),
+            replace(HEALTHY, answers=responses(a1={"leader": "0"}, b1={"leader": "0"}, c1={"leader": "0"})),
             ["members see no leader"],
             id="no leader",
         ),
         pytest.param(
-            replace(HEALTHY, answers=answers(a1={"leader": "0"})), ["members see no leader"], id="one is cut off"
+            replace(HEALTHY, answers=responses(a1={"leader": "0"})), ["members see no leader"], id="partitioned member"
         ),
         pytest.param(
-            replace(HEALTHY, answers=answers(a1={"leader": "id-a1"})),
+            replace(HEALTHY, answers=responses(a1={"leader": "id-a1"})),
             ["members follow different leaders: id-a1, id-b1"],
             id="two leaders",
         ),
-        pytest.param(replace(HEALTHY, answers=answers(a1={"raft_index": 4000})), [], id="a little behind"),
+        pytest.param(replace(HEALTHY, answers=responses(a1={"raft_index": 4000})), [], id="lag at the limit"),
         pytest.param(
-            replace(HEALTHY, answers=answers(a1={"raft_index": 3999})), ["a1 trails by 1001 log entries"], id="behind"
+            replace(HEALTHY, answers=responses(a1={"raft_index": 3999})),
+            ["a1 trails by 1001 log entries"],
+            id="lag over the limit",
         ),
-        pytest.param(replace(HEALTHY, answers=answers(a1={"db_bytes": 800})), [], id="four fifths full"),
         pytest.param(
-            replace(HEALTHY, answers=answers(a1={"db_bytes": 801})),
+            replace(HEALTHY, answers=responses(a1={"db_bytes": 800})), [], id="database at 80 percent of quota"
+        ),
+        pytest.param(
+            replace(HEALTHY, answers=responses(a1={"db_bytes": 801})),
             ["the database of a1 fills 801 of 1000 bytes"],
-            id="nearly full",
+            id="database over 80 percent of quota",
         ),
         pytest.param(
-            replace(HEALTHY, answers=answers(c1={"errors": ("one", "two")})),
+            replace(HEALTHY, answers=responses(c1={"errors": ("one", "two")})),
             ["c1 reports: one", "c1 reports: two"],
             id="errors",
         ),
@@ -96,24 +100,24 @@ def answers(**changes: Any) -> dict[str, Status | str]:
         pytest.param(
             replace(HEALTHY, open_door=True),
             ["a client without a password was let in: authentication is off"],
-            id="an open door",
+            id="authentication is disabled",
         ),
         pytest.param(
-            Reading(MEMBERS, answers(a1="refused", b1={"db_bytes": 999}), ["CORRUPT on member 1"], open_door=True),
+            Reading(MEMBERS, responses(a1="refused", b1={"db_bytes": 999}), ["CORRUPT on member 1"], open_door=True),
             [
                 "a1 does not answer: refused",
                 "the database of b1 fills 999 of 1000 bytes",
                 "alarm CORRUPT on member 1",
                 "a client without a password was let in: authentication is off",
             ],
-            id="everything at once",
+            id="several problems at once",
         ),
     ],
 )
-def test_judge(reading: Reading, problems: list[str]) -> None:
+def test_each_cluster_problem_is_reported(reading: Reading, problems: list[str]) -> None:
     assert judge(EXPECTED, reading, quota=QUOTA) == problems
 
 
-def test_the_distance_is_a_choice() -> None:
-    reading = replace(HEALTHY, answers=answers(a1={"raft_index": 4989}))
+def test_raft_lag_threshold_is_configurable() -> None:
+    reading = replace(HEALTHY, answers=responses(a1={"raft_index": 4989}))
     assert judge(EXPECTED, reading, quota=QUOTA, behind=10) == ["a1 trails by 11 log entries"]

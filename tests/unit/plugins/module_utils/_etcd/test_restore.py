@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The steps of a restore, against a cluster that answers as told."""
+"""The steps of an etcd restore, against a fake cluster with scripted responses."""
 
 from __future__ import annotations
 
@@ -33,56 +33,54 @@ KEYS = ["/holdfast/postgresql/north/config", "/holdfast/postgresql/north/sync", 
 
 
 class Cluster:
-    """Answers what it is given, and notes what it was asked."""
+    """Returns scripted responses and records the requests."""
 
-    def __init__(self, answers: Mapping[str, Any], user: str = "root", password: str = "old") -> None:  # noqa: S107
-        self.answers, self.user, self.password = answers, user, password
+    def __init__(self, responses: Mapping[str, Any], user: str = "root", password: str = "old") -> None:  # noqa: S107
+        self.answers, self.user, self.password = responses, user, password
         self.asked: list[tuple[str, dict[str, Any]]] = []
 
     def post(self, path: str, body: dict[str, Any] | None = None) -> dict[str, Any]:
         self.asked.append((path, body or {}))
-        answer = self.answers.get(path, {})
-        if isinstance(answer, Exception):
-            raise answer
-        return dict(answer)
+        response = self.answers.get(path, {})
+        if isinstance(response, Exception):
+            raise response
+        return dict(response)
 
 
-def test_every_member_gets_its_own_data_of_one_new_cluster() -> None:
-    words = rules.arguments(PLAN, Path("/copy/snapshot.db"))
-    pairs = dict(zip(words[4::2], words[5::2], strict=False))
-    assert words[:4] == ["etcdutl", "snapshot", "restore", "/copy/snapshot.db"]
+def test_snapshot_restore_arguments_describe_one_new_cluster() -> None:
+    argv = rules.arguments(PLAN, Path("/copy/snapshot.db"))
+    pairs = dict(zip(argv[4::2], argv[5::2], strict=False))
+    assert argv[:4] == ["etcdutl", "snapshot", "restore", "/copy/snapshot.db"]
     assert pairs["--data-dir"] == "/var/lib/etcd/holdfast/restored"
     assert pairs["--initial-cluster"] == "data-a1=https://10.0.1.11:2380,data-b1=https://10.0.2.11:2380"
     assert pairs["--initial-advertise-peer-urls"] == "https://10.0.1.11:2380"
     assert pairs["--initial-cluster-token"] == "north-etcd-20261121T100000"
-    assert words[-3:] == ["--bump-revision", "1000000000", "--mark-compacted"]
+    assert argv[-3:] == ["--bump-revision", "1000000000", "--mark-compacted"]
 
 
-def member(place: Path, content: str) -> None:
+def write_member_data(place: Path, content: str) -> None:
     place.mkdir()
     (place / "member").write_text(content, encoding="utf-8")
 
 
-def test_a_swap_that_was_cut_off_goes_on(tmp_path: Path) -> None:
+def test_interrupted_swap_resumes_and_never_overwrites_old_data(tmp_path: Path) -> None:
     plan = rules.Plan("a", PLAN.members, PLAN.token, tmp_path / "etcd")
     plan.data.mkdir()
-    member(plan.prepared, "new")
-    member(plan.aside, "old")
+    write_member_data(plan.prepared, "new")
+    write_member_data(plan.aside, "old")
     rules.exchange(plan)
     assert (plan.data / "member").read_text(encoding="utf-8") == "new"
-    member(plan.prepared, "newer")
+    write_member_data(plan.prepared, "newer")
     with pytest.raises(Failed, match="look what they are"):
         rules.exchange(plan)
     assert (plan.aside / "member").read_text(encoding="utf-8") == "old"
 
 
-def test_all_that_hinders_a_restore_is_told_before_anything_is_made(
-    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
-) -> None:
+def test_all_preflight_errors_are_reported_before_any_change(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     plan = rules.Plan("a", PLAN.members, PLAN.token, tmp_path / "etcd")
     snapshot = tmp_path / "snapshot.db"
     with snapshot.open("wb") as file:
-        file.truncate(1 << 43)  # takes no space
+        file.truncate(1 << 43)  # a sparse file
     monkeypatch.setattr("os.path.ismount", lambda path: path == plan.data / "member")
     with pytest.raises(Hindered) as refused:
         rules.prepare(plan, snapshot, "root", lambda: ["there is no key"])
@@ -93,14 +91,14 @@ def test_all_that_hinders_a_restore_is_told_before_anything_is_made(
     assert not plan.data.exists()
 
 
-def test_old_data_are_kept_and_a_swap_can_be_repeated(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_swap_keeps_the_old_data_and_is_idempotent(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(rules, "run", lambda *_, **__: Done(0, "", ""))
-    told = []
-    monkeypatch.setattr(rules, "begin", lambda *given: told.append(given))
+    starts = []
+    monkeypatch.setattr(rules, "begin", lambda *args: starts.append(args))
     plan = rules.Plan("a", PLAN.members, PLAN.token, tmp_path / "holdfast")
-    member(plan.data, "old")
-    member(plan.prepared, "new")
-    member(plan.data / "others", "another service's")
+    write_member_data(plan.data, "old")
+    write_member_data(plan.prepared, "new")
+    write_member_data(plan.data / "others", "another service's")
     place = plan.data.stat().st_ino
     for _ in range(2):
         rules.swap(plan, "etcd.service", "https://127.0.0.1:2379")
@@ -108,11 +106,11 @@ def test_old_data_are_kept_and_a_swap_can_be_repeated(tmp_path: Path, monkeypatc
         assert (tmp_path / "holdfast/before-20261121T100000/member").read_text(encoding="utf-8") == "old"
         assert (tmp_path / "holdfast/others/member").read_text(encoding="utf-8") == "another service's"
         assert plan.data.stat().st_ino == place, "a mount point can't be renamed, so the directory has to stay"
-        assert told.pop() == ("etcd.service", plan.data, "ETCD_LISTEN_CLIENT_URLS=https://127.0.0.1:2379\n")
+        assert starts.pop() == ("etcd.service", plan.data, "ETCD_LISTEN_CLIENT_URLS=https://127.0.0.1:2379\n")
 
 
-@pytest.mark.parametrize("revoked", [{}, Refused("requested lease not found", NOT_FOUND)], ids=["", "ended by itself"])
-def test_what_was_true_at_the_copys_time_alone_goes(revoked: Any) -> None:
+@pytest.mark.parametrize("revoked", [{}, Refused("requested lease not found", NOT_FOUND)], ids=["revoked", "expired"])
+def test_restore_drops_leases_and_stale_keys_and_resets_the_password(revoked: Any) -> None:
     keys = [{"key": base64.b64encode(key.encode()).decode()} for key in KEYS]
     leases = {"leases": [{"ID": "7"}, {"ID": "8"}]}
     cluster = Cluster({"lease/leases": leases, "lease/revoke": revoked, "kv/range": {"kvs": keys}})
@@ -133,28 +131,28 @@ def test_what_was_true_at_the_copys_time_alone_goes(revoked: Any) -> None:
     assert cluster.asked[1][1] == {"ID": "7"}
 
 
-def test_todays_password_is_set_once() -> None:
+def test_current_password_is_not_set_again() -> None:
     cluster = Cluster({}, password="new")
     rules.settle(cluster, user="root", password="new", forget=[])
     assert [path for path, _ in cluster.asked] == ["lease/leases"]
 
 
-def test_todays_administrator_has_another_name() -> None:
-    """The one of the copy's time gets a password that nobody knows."""
+def test_current_administrator_is_created_if_the_backup_has_another() -> None:
+    """The administrator from the backup gets a random password."""
     cluster = Cluster({"auth/user/list": {"users": ["root"]}})
     rules.settle(cluster, user="root_b", password="new", forget=[])
-    said = [(path, body.get("name", body.get("user")), body.get("password")) for path, body in cluster.asked[2:]]
-    assert [entry[:2] for entry in said] == [
+    requests = [(path, body.get("name", body.get("user")), body.get("password")) for path, body in cluster.asked[2:]]
+    assert [entry[:2] for entry in requests] == [
         ("auth/user/add", "root_b"),
         ("auth/user/grant", "root_b"),
         ("auth/user/changepw", "root_b"),
         ("auth/user/changepw", "root"),
     ]
-    assert said[2][2] == "new"
-    assert said[3][2] not in ("new", "old", None)
+    assert requests[2][2] == "new"
+    assert requests[3][2] not in ("new", "old", None)
 
 
-def test_the_way_in_is_the_copys_password_or_todays() -> None:
+def test_login_uses_the_backup_password_or_the_current_password() -> None:
     wrong = Cluster({"auth/user/list": Refused("authentication failed", INVALID_ARGUMENT)})
     right = Cluster({})
     assert rules.enter([wrong, right]) is right
@@ -164,7 +162,7 @@ def test_the_way_in_is_the_copys_password_or_todays() -> None:
         rules.enter([Cluster({"auth/user/list": Refused("no leader", UNAVAILABLE)})])
 
 
-def test_access_that_is_missing_is_named(tmp_path: Path) -> None:
+def test_missing_credentials_file_is_named_in_the_error(tmp_path: Path) -> None:
     with pytest.raises(Failed, match=r"access\.json does not say how"):
         rules.access(tmp_path / "access.json")
 
@@ -177,5 +175,5 @@ def test_access_that_is_missing_is_named(tmp_path: Path) -> None:
         ({"header": {"member_id": 7}}, False),
     ],
 )
-def test_the_leader_makes_the_copy(status: dict[str, Any], expected: bool) -> None:
+def test_snapshot_leader_check_compares_member_id_with_leader(status: dict[str, Any], expected: bool) -> None:
     assert leads(status) is expected

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Which version of etcd may come after which."""
+"""Allowed etcd upgrade paths."""
 
 from __future__ import annotations
 
@@ -21,5 +21,5 @@ from ansible_collections.holdfast.platform.plugins.module_utils._etcd import ver
         ("3.5.26-0", "3.7.3-0", "etcd goes one minor version at a time, not from 3.5.26-0 to 3.7.3-0"),
     ],
 )
-def test_etcd_goes_from_a_safe_patch_to_the_next_minor_version(before: str, after: str, refusal: str) -> None:
+def test_etcd_upgrades_one_minor_version_at_a_time_from_a_safe_patch(before: str, after: str, refusal: str) -> None:
     assert versions.refusal(before, after) == refusal

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What a set of objects is, what changed in it, and when it is ready."""
+"""ApplySets: parsing manifests, membership, diffs, pruning and readiness."""
 
 from __future__ import annotations
 
@@ -21,46 +21,46 @@ def manifest(kind: str = "ConfigMap", name: str = "a", version: str = "v1", **mo
     return {"apiVersion": version, "kind": kind, "metadata": metadata, **more}
 
 
-def test_lists_are_taken_apart_and_empty_documents_left_out() -> None:
-    given = [None, {"apiVersion": "v1", "kind": "List", "items": [manifest(name="a"), manifest(name="b")]}]
-    assert [one["metadata"]["name"] for one in applyset.parse(given)] == ["a", "b"]
+def test_parse_flattens_lists_and_skips_empty_documents() -> None:
+    declared = [None, {"apiVersion": "v1", "kind": "List", "items": [manifest(name="a"), manifest(name="b")]}]
+    assert [item["metadata"]["name"] for item in applyset.parse(declared)] == ["a", "b"]
 
 
 @pytest.mark.parametrize(
-    ("given", "reason"),
+    ("declared", "reason"),
     [
-        pytest.param("text", r"objects\[0\]: is str", id="no mapping"),
-        pytest.param({"kind": "ConfigMap"}, r"objects\[0\]\.apiVersion: is missing", id="no version"),
+        pytest.param("text", r"objects\[0\]: is str", id="not a mapping"),
+        pytest.param({"kind": "ConfigMap"}, r"objects\[0\]\.apiVersion: is missing", id="no apiVersion"),
         pytest.param({"apiVersion": "v1"}, r"objects\[0\]\.kind: is missing", id="no kind"),
         pytest.param(
             {"apiVersion": "v1", "kind": "Pod", "metadata": {"generateName": "x-"}},
             r"objects\[0\]\.metadata\.name: is missing.*generateName",
-            id="no name of its own",
+            id="generateName instead of a name",
         ),
         pytest.param(
             manifest(metadata={"labels": {"ready": True}}),
             r"objects\[0\]\.metadata\.labels\.ready: is True, it has to be a text",
-            id="a label that YAML took for something else",
+            id="label that YAML parsed as a boolean",
         ),
         pytest.param(
             manifest(metadata={"annotations": {"port": 80}}),
             r"metadata\.annotations\.port: is 80",
-            id="an annotation that YAML took for a number",
+            id="annotation that YAML parsed as a number",
         ),
     ],
 )
-def test_what_is_no_manifest_is_named(given: Any, reason: str) -> None:
+def test_invalid_manifest_error_names_the_field(declared: Any, reason: str) -> None:
     with pytest.raises(Failed, match=reason):
-        applyset.parse([given])
+        applyset.parse([declared])
 
 
-def test_all_that_is_wrong_is_told_at_once() -> None:
-    twice = manifest(metadata={"namespace": "n"})
+def test_all_manifest_errors_are_reported_together() -> None:
+    duplicate = manifest(metadata={"namespace": "n"})
     with pytest.raises(Failed, match=r"objects\[1\]: ConfigMap n/a is declared twice.*objects\[2\]\.kind"):
-        applyset.parse([twice, twice, {"apiVersion": "v1"}])
+        applyset.parse([duplicate, duplicate, {"apiVersion": "v1"}])
 
 
-def test_one_object_in_two_versions_is_declared_twice() -> None:
+def test_same_object_in_two_api_versions_is_a_duplicate() -> None:
     with pytest.raises(Failed, match=r"Ingress\.networking\.k8s\.io a is declared twice"):
         applyset.parse(
             [
@@ -70,15 +70,15 @@ def test_one_object_in_two_versions_is_declared_twice() -> None:
         )
 
 
-def test_what_others_live_in_goes_first_and_what_could_refuse_them_last() -> None:
-    given = [
+def test_namespaces_and_crds_are_applied_first_and_webhooks_last() -> None:
+    declared = [
         manifest("ValidatingWebhookConfiguration", version="admissionregistration.k8s.io/v1"),
         manifest("Deployment", version="apps/v1"),
         manifest("DaemonSet", version="apps/v1"),
         manifest("Namespace"),
         manifest("CustomResourceDefinition", version="apiextensions.k8s.io/v1"),
     ]
-    kinds = [[one["kind"] for one in wave] for wave in applyset.waves(given)]
+    kinds = [[item["kind"] for item in wave] for wave in applyset.waves(declared)]
     assert kinds == [
         ["Namespace", "CustomResourceDefinition"],
         ["DaemonSet"],
@@ -87,14 +87,14 @@ def test_what_others_live_in_goes_first_and_what_could_refuse_them_last() -> Non
     ]
 
 
-def test_the_identifier_is_that_of_the_specification() -> None:
+def test_applyset_id_matches_the_specification() -> None:
     """The example of kubernetes.io, Well-Known Labels, "applyset.kubernetes.io/id"."""
     known = "applyset-0eFHV8ySqp7XoShsGvyWFQD3s96yqwHmzc4e0HR1dsY-v1"
     assert applyset.identity("my-set", "test", "Secret") == known
     assert applyset.identity("my-set", "test") != known
 
 
-def test_a_parent_says_where_members_are() -> None:
+def test_parent_records_member_kinds_namespaces_and_keys() -> None:
     keys = [Key("apps", "Deployment", "n", "a"), Key("", "Namespace", "", "n"), Key("", "ConfigMap", "home", "b")]
     parent = applyset.parent("set", "home", applyset.extent(keys))
     assert parent["metadata"]["annotations"] == {
@@ -111,15 +111,15 @@ def test_a_parent_says_where_members_are() -> None:
 
 
 @pytest.mark.parametrize(
-    "one",
+    "item",
     [
         Key("", "Namespace", "", "shop"),
         Key("apps", "Deployment", "kube-system", "coredns"),
         Key("rbac.authorization.k8s.io", "ClusterRole", "", "system:coredns"),
     ],
 )
-def test_a_key_is_read_as_it_was_written(one: Key) -> None:
-    assert Key.read(str(one)) == one
+def test_object_key_round_trips_through_its_string_form(item: Key) -> None:
+    assert Key.read(str(item)) == item
 
 
 @pytest.mark.parametrize(
@@ -135,12 +135,12 @@ def test_a_key_is_read_as_it_was_written(one: Key) -> None:
         ),
     ],
 )
-def test_the_parent_of_others_is_left_alone(metadata: Object, reason: str) -> None:
+def test_parent_not_managed_by_holdfast_is_refused(metadata: Object, reason: str) -> None:
     with pytest.raises(Failed, match=reason):
         applyset.known_extent(manifest(metadata={"namespace": "n", **metadata}))
 
 
-def test_labels_are_added_to_those_that_are_there() -> None:
+def test_part_of_label_is_added_to_existing_labels() -> None:
     labelled = applyset.labelled(manifest(metadata={"labels": {"app": "web"}}), "me")
     assert labelled["metadata"]["labels"] == {"app": "web", applyset.PART_OF: "me"}
     assert applyset.labelled(manifest(metadata={"labels": None}), "me")["metadata"]["labels"] == {
@@ -151,11 +151,11 @@ def test_labels_are_added_to_those_that_are_there() -> None:
 @pytest.mark.parametrize(
     ("labels", "another"), [(None, False), ({applyset.PART_OF: "me"}, False), ({applyset.PART_OF: "you"}, True)]
 )
-def test_whose_an_object_is(labels: Object | None, another: bool) -> None:
+def test_part_of_label_identifies_members_of_another_set(labels: Object | None, another: bool) -> None:
     assert applyset.owned_by_another(manifest(metadata={"labels": labels}), "me") is another
 
 
-def test_what_the_server_writes_is_no_difference() -> None:
+def test_comparison_ignores_server_managed_fields() -> None:
     before = manifest(
         metadata={"resourceVersion": "1", "managedFields": [1], "uid": "x"}, data={"a": "1"}, status={"x": 1}
     )
@@ -164,7 +164,7 @@ def test_what_the_server_writes_is_no_difference() -> None:
     assert applyset.comparable(before) != applyset.comparable({**after, "data": {"a": "2"}})
 
 
-def test_values_of_secrets_are_in_no_diff() -> None:
+def test_diff_hides_secret_values() -> None:
     before = manifest("Secret", data={"same": "c2FtZQ==", "other": "b2xk", "gone": "eA=="})
     after = manifest("Secret", data={"same": "c2FtZQ==", "other": "bmV3"}, stringData={"plain": "text"})
     sides = applyset.difference(before, after)
@@ -178,36 +178,53 @@ def test_values_of_secrets_are_in_no_diff() -> None:
 OWNER = {"ownerReferences": [{"kind": "Service", "name": "web", "uid": "1"}]}
 APPLIED = {"managedFields": [{"manager": "holdfast", "operation": "Apply"}]}
 COPIED = {"managedFields": [{"manager": "kubectl-client-side-apply", "operation": "Update"}]}
-NAMED = Extent(members=frozenset({Key("", "ConfigMap", "n", "a"), Key("", "Namespace", "", "a")}))
-OLD = Extent(frozenset({"ConfigMap", "Namespace"}), frozenset({"n"}), None)
+LISTED = Extent(members=frozenset({Key("", "ConfigMap", "n", "a"), Key("", "Namespace", "", "a")}))
+LEGACY = Extent(frozenset({"ConfigMap", "Namespace"}), frozenset({"n"}), None)
 
 
 @pytest.mark.parametrize(
-    ("live", "known", "ours"),
+    ("live", "known", "prunable"),
     [
-        pytest.param(manifest(metadata={"namespace": "n"}), NAMED, True, id="named"),
-        pytest.param(manifest(metadata={"namespace": "n", **OWNER}), NAMED, False, id="a controller's"),
-        pytest.param(manifest(metadata={"namespace": "team-b"}), NAMED, False, id="copied elsewhere"),
-        pytest.param(manifest("Secret", metadata={"namespace": "n"}), NAMED, False, id="another kind"),
-        pytest.param(manifest(name="b", metadata={"namespace": "n"}), NAMED, False, id="copied by another name"),
+        pytest.param(manifest(metadata={"namespace": "n"}), LISTED, True, id="listed in the parent"),
+        pytest.param(manifest(metadata={"namespace": "n", **OWNER}), LISTED, False, id="owned by a controller"),
+        pytest.param(manifest(metadata={"namespace": "team-b"}), LISTED, False, id="copied to another namespace"),
+        pytest.param(manifest("Secret", metadata={"namespace": "n"}), LISTED, False, id="another kind"),
+        pytest.param(manifest(name="b", metadata={"namespace": "n"}), LISTED, False, id="copied under another name"),
         pytest.param(manifest(metadata={"namespace": "n", **APPLIED}), Extent(), False, id="nothing was declared"),
-        pytest.param(manifest(metadata={"namespace": "n", **APPLIED}), OLD, True, id="an old set's"),
-        pytest.param(manifest("Namespace", metadata=APPLIED), OLD, True, id="an old set's in no namespace"),
-        pytest.param(manifest(metadata={"namespace": "n", **APPLIED, **OWNER}), OLD, False, id="old, a controller's"),
-        pytest.param(manifest(metadata={"namespace": "n", **COPIED}), OLD, False, id="old, copied within"),
-        pytest.param(manifest(metadata={"namespace": "team-b", **APPLIED}), OLD, False, id="old, copied elsewhere"),
-        pytest.param(manifest(metadata={"namespace": "n"}), OLD, False, id="old, nobody knows whose"),
+        pytest.param(
+            manifest(metadata={"namespace": "n", **APPLIED}), LEGACY, True, id="legacy parent, applied by Holdfast"
+        ),
+        pytest.param(manifest("Namespace", metadata=APPLIED), LEGACY, True, id="legacy parent, cluster-scoped object"),
+        pytest.param(
+            manifest(metadata={"namespace": "n", **APPLIED, **OWNER}),
+            LEGACY,
+            False,
+            id="legacy parent, owned by a controller",
+        ),
+        pytest.param(
+            manifest(metadata={"namespace": "n", **COPIED}),
+            LEGACY,
+            False,
+            id="legacy parent, copied within the namespace",
+        ),
+        pytest.param(
+            manifest(metadata={"namespace": "team-b", **APPLIED}),
+            LEGACY,
+            False,
+            id="legacy parent, copied to another namespace",
+        ),
+        pytest.param(manifest(metadata={"namespace": "n"}), LEGACY, False, id="legacy parent, no field manager"),
     ],
 )
-def test_a_label_proves_nothing(live: Object, known: Extent, ours: bool) -> None:
-    assert applyset.declared_before(live, known) is ours
-    assert applyset.left_over({applyset.key(live): live}, [], known) == ([live] if ours else [])
+def test_part_of_label_alone_does_not_make_an_object_prunable(live: Object, known: Extent, prunable: bool) -> None:
+    assert applyset.declared_before(live, known) is prunable
+    assert applyset.left_over({applyset.key(live): live}, [], known) == ([live] if prunable else [])
 
 
-def test_left_over_is_what_nobody_declares_or_deletes() -> None:
+def test_pruning_skips_declared_terminating_and_protected_objects() -> None:
     members = {
-        applyset.key(one): one
-        for one in (
+        applyset.key(item): item
+        for item in (
             manifest("Namespace", "old"),
             manifest("Namespace", "default"),
             manifest(name="kept"),
@@ -216,7 +233,7 @@ def test_left_over_is_what_nobody_declares_or_deletes() -> None:
         )
     }
     left = applyset.left_over(members, [Key("", "ConfigMap", "", "kept")], Extent(members=frozenset(members)))
-    assert [one["metadata"]["name"] for one in left] == ["gone", "old"]
+    assert [item["metadata"]["name"] for item in left] == ["gone", "old"]
 
 
 GROUPS = {
@@ -225,9 +242,9 @@ GROUPS = {
     "APIService": "apiregistration.k8s.io/v1",
     "CustomResourceDefinition": "apiextensions.k8s.io/v1",
 }
-LOOKED = {"observedGeneration": 2}
-ROLLED = {**LOOKED, "updatedReplicas": 2, "replicas": 2, "availableReplicas": 2}
-SCHEDULED = {**LOOKED, "desiredNumberScheduled": 3, "updatedNumberScheduled": 3, "numberAvailable": 3}
+OBSERVED = {"observedGeneration": 2}
+ROLLED_OUT = {**OBSERVED, "updatedReplicas": 2, "replicas": 2, "availableReplicas": 2}
+SCHEDULED = {**OBSERVED, "desiredNumberScheduled": 3, "updatedNumberScheduled": 3, "numberAvailable": 3}
 CANARY = {"replicas": 3, "updateStrategy": {"rollingUpdate": {"partition": 1}}}
 
 
@@ -240,18 +257,18 @@ def condition(kind: str, status: str = "True", message: str = "") -> Object:
     [
         ("ConfigMap", {}, {}, ""),
         ("Deployment", {"replicas": 2}, {}, "its controller has not looked"),
-        ("Deployment", {"replicas": 2}, {**ROLLED, "updatedReplicas": 1}, "1 of 2 replicas are new"),
-        ("Deployment", {"replicas": 2}, {**ROLLED, "replicas": 3}, "1 old replicas"),
-        ("Deployment", {"replicas": 2}, {**ROLLED, "availableReplicas": 1}, "1 of 2 replicas are available"),
-        ("Deployment", {"replicas": 2}, ROLLED, ""),
-        ("Deployment", {"replicas": 0}, LOOKED, ""),
+        ("Deployment", {"replicas": 2}, {**ROLLED_OUT, "updatedReplicas": 1}, "1 of 2 replicas are new"),
+        ("Deployment", {"replicas": 2}, {**ROLLED_OUT, "replicas": 3}, "1 old replicas"),
+        ("Deployment", {"replicas": 2}, {**ROLLED_OUT, "availableReplicas": 1}, "1 of 2 replicas are available"),
+        ("Deployment", {"replicas": 2}, ROLLED_OUT, ""),
+        ("Deployment", {"replicas": 0}, OBSERVED, ""),
         ("DaemonSet", {}, {**SCHEDULED, "updatedNumberScheduled": 1}, "1 of 3 nodes have the new pod"),
         ("DaemonSet", {}, {**SCHEDULED, "numberAvailable": 2}, "2 of 3 pods are available"),
         ("DaemonSet", {}, SCHEDULED, ""),
-        ("DaemonSet", {}, LOOKED, ""),
-        ("StatefulSet", {"replicas": 3}, {**LOOKED, "readyReplicas": 2}, "2 of 3 pods are ready"),
-        ("StatefulSet", {"replicas": 3}, {**LOOKED, "readyReplicas": 3, "updatedReplicas": 2}, "2 of 3 pods are new"),
-        ("StatefulSet", CANARY, {**LOOKED, "readyReplicas": 3, "updatedReplicas": 2}, ""),
+        ("DaemonSet", {}, OBSERVED, ""),
+        ("StatefulSet", {"replicas": 3}, {**OBSERVED, "readyReplicas": 2}, "2 of 3 pods are ready"),
+        ("StatefulSet", {"replicas": 3}, {**OBSERVED, "readyReplicas": 3, "updatedReplicas": 2}, "2 of 3 pods are new"),
+        ("StatefulSet", CANARY, {**OBSERVED, "readyReplicas": 3, "updatedReplicas": 2}, ""),
         ("Job", {}, {}, "it runs"),
         ("Job", {}, condition("Complete"), ""),
         ("Job", {}, condition("Failed", message="too often"), "Failed: too often"),
@@ -259,7 +276,7 @@ def condition(kind: str, status: str = "True", message: str = "") -> Object:
         ("CustomResourceDefinition", {}, condition("Established"), ""),
     ],
 )
-def test_what_is_waited_for(kind: str, spec: Object, status: Object, reason: str) -> None:
+def test_readiness_reason_for_each_kind(kind: str, spec: Object, status: Object, reason: str) -> None:
     live = manifest(kind, version=GROUPS.get(kind, "apps/v1"), metadata={"generation": 2}, spec=spec, status=status)
     found = applyset.waiting(live)
     assert found.startswith(reason) if reason else not found
@@ -272,37 +289,37 @@ def test_what_is_waited_for(kind: str, spec: Object, status: Object, reason: str
         ("Job", "batch.volcano.sh/v1alpha1"),
     ],
 )
-def test_kinds_of_other_groups_have_rules_of_their_own(kind: str, version: str) -> None:
+def test_same_kind_in_another_api_group_is_not_waited_for(kind: str, version: str) -> None:
     live = manifest(kind, version=version, spec={"replicas": 3}, status={})
     assert not applyset.can_wait(live)
     assert not applyset.waiting(live)
 
 
 @pytest.mark.parametrize(
-    ("available", "away", "reason"),
+    ("available", "nodes_down", "reason"),
     [(2, 1, ""), (1, 1, "1 of 2 pods are available"), (3, 1, ""), (0, 3, "")],
 )
-def test_nobody_waits_for_a_daemon_of_a_node_that_is_down(available: int, away: int, reason: str) -> None:
+def test_daemonset_readiness_ignores_nodes_that_are_down(available: int, nodes_down: int, reason: str) -> None:
     live = manifest("DaemonSet", version="apps/v1", status={**SCHEDULED, "numberAvailable": available})
-    assert applyset.waiting(live, away) == reason
+    assert applyset.waiting(live, nodes_down) == reason
 
 
-def test_which_nodes_are_down() -> None:
-    said = [{"type": "Ready", "status": status} for status in ("True", "False", "Unknown")]
-    assert applyset.down([{"status": {"conditions": [one]}} for one in said] + [{}]) == 3
+def test_nodes_without_ready_true_count_as_down() -> None:
+    conditions = [{"type": "Ready", "status": status} for status in ("True", "False", "Unknown")]
+    assert applyset.down([{"status": {"conditions": [item]}} for item in conditions] + [{}]) == 3
 
 
-def test_which_nodes_take_no_pods_yet() -> None:
-    said = {"n1": [], "n2": [("Ready", "True")], "n3": [("DiskPressure", "False"), ("Ready", "False")]}
-    said["n4"] = [("Ready", "Unknown")]
+def test_only_nodes_reporting_ready_false_count_as_not_yet_ready() -> None:
+    conditions = {"n1": [], "n2": [("Ready", "True")], "n3": [("DiskPressure", "False"), ("Ready", "False")]}
+    conditions["n4"] = [("Ready", "Unknown")]
     nodes = [
-        {"metadata": {"name": name}, "status": {"conditions": [{"type": one[0], "status": one[1]} for one in found]}}
-        for name, found in said.items()
+        {"metadata": {"name": name}, "status": {"conditions": [{"type": item[0], "status": item[1]} for item in found]}}
+        for name, found in conditions.items()
     ]
     assert applyset.hesitant(nodes) == ["n3"]
 
 
-def test_pods_tell_why_they_do_not_run() -> None:
+def test_pod_summary_reports_scheduling_and_image_errors() -> None:
     unscheduled = {"type": "PodScheduled", "status": "False", "reason": "Unschedulable", "message": "0/3 nodes"}
     pulling = {"name": "web", "state": {"waiting": {"reason": "ErrImageNeverPull", "message": "no image"}}}
     creating = {"name": "web", "state": {"waiting": {"reason": "ContainerCreating"}}}

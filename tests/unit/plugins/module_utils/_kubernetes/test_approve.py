@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Which requests for serving certificates are approved. Requests are written by an independent library."""
+"""Approval of kubelet serving certificate signing requests (CSRs). An independent library generates the CSRs."""
 
 from __future__ import annotations
 
@@ -47,8 +47,8 @@ def pem(
     more: Sequence[x509.ExtensionType] = (),
     attribute: tuple[x509.ObjectIdentifier, bytes] | None = None,
 ) -> str:
-    """A request as the API has it."""
-    name = x509.Name([x509.NameAttribute(*one) for one in subject])
+    """Return a CSR encoded as the API stores it."""
+    name = x509.Name([x509.NameAttribute(*item) for item in subject])
     builder = x509.CertificateSigningRequestBuilder().subject_name(name)
     if names:
         builder = builder.add_extension(x509.SubjectAlternativeName(names), critical=False)
@@ -64,24 +64,24 @@ def encoded(text: bytes) -> str:
 
 
 def request(**spec: Any) -> dict[str, Any]:
-    """What the kubelet of n1 asks for, with some of it replaced."""
-    whole = {
+    """Return the CSR object that the kubelet of n1 submits, with the given spec fields overridden."""
+    defaults = {
         "signerName": "kubernetes.io/kubelet-serving",
         "username": "system:node:n1",
         "groups": ["system:nodes", "system:authenticated"],
         "usages": USAGES,
         "request": spec.pop("pem", None) or pem(),
     }
-    return {"metadata": {"name": "csr-1", "uid": "u", "resourceVersion": "7"}, "spec": {**whole, **spec}}
+    return {"metadata": {"name": "csr-1", "uid": "u", "resourceVersion": "7"}, "spec": {**defaults, **spec}}
 
 
 @pytest.mark.parametrize(
-    "given",
+    "overrides",
     [
-        pytest.param({}, id="name and address"),
-        pytest.param({"pem": pem(names=dns("n1.example.org"))}, id="a name alone"),
-        pytest.param({"pem": pem(names=at("fd00::11"))}, id="an address alone"),
-        pytest.param({"pem": pem(subject=SUBJECT[::-1])}, id="the name first"),
+        pytest.param({}, id="DNS name and IP address"),
+        pytest.param({"pem": pem(names=dns("n1.example.org"))}, id="DNS name only"),
+        pytest.param({"pem": pem(names=at("fd00::11"))}, id="IP address only"),
+        pytest.param({"pem": pem(subject=SUBJECT[::-1])}, id="common name before organization"),
         pytest.param(
             {
                 "pem": pem(key=rsa.generate_private_key(public_exponent=65537, key_size=2048)),
@@ -91,15 +91,15 @@ def request(**spec: Any) -> dict[str, Any]:
         ),
     ],
 )
-def test_what_is_declared_is_approved(given: dict[str, Any]) -> None:
-    assert approve.judge(request(**given), NODES) == ""
+def test_csr_for_declared_names_is_approved(overrides: dict[str, Any]) -> None:
+    assert approve.judge(request(**overrides), NODES) == ""
 
 
-LONG = "-----BEGIN CERTIFICATE REQUEST-----\n{}\n-----END CERTIFICATE REQUEST-----\n"
+PEM_TEMPLATE = "-----BEGIN CERTIFICATE REQUEST-----\n{}\n-----END CERTIFICATE REQUEST-----\n"
 
 
 @pytest.mark.parametrize(
-    ("given", "reason"),
+    ("overrides", "reason"),
     [
         ({"signerName": "kubernetes.io/kube-apiserver-client-kubelet"}, "is for the signer"),
         ({"username": "kubernetes-admin"}, "kubernetes-admin asks for it, who is no node"),
@@ -134,39 +134,41 @@ LONG = "-----BEGIN CERTIFICATE REQUEST-----\n{}\n-----END CERTIFICATE REQUEST---
         ({"pem": "not base64!"}, "holds no certificate request"),
         ({"pem": encoded(base64.b64decode(pem()) * 2)}, "holds no certificate request"),
         ({"pem": encoded(b"x\n" + base64.b64decode(pem()))}, "holds no certificate request"),
-        ({"pem": encoded(LONG.format("MAA=").encode())}, "holds a request that no kubelet writes"),
-        ({"pem": encoded(LONG.format("MIID").encode())}, "holds a request that no kubelet writes"),
-        ({"pem": encoded(LONG.format("MA==").encode())}, "it is cut off|no kubelet writes"),
+        ({"pem": encoded(PEM_TEMPLATE.format("MAA=").encode())}, "holds a request that no kubelet writes"),
+        ({"pem": encoded(PEM_TEMPLATE.format("MIID").encode())}, "holds a request that no kubelet writes"),
+        ({"pem": encoded(PEM_TEMPLATE.format("MA==").encode())}, "it is cut off|no kubelet writes"),
     ],
 )
-def test_anything_else_is_left(given: dict[str, Any], reason: str) -> None:
-    said = approve.judge(request(**given), NODES)
-    assert re.search(reason, said), said
+def test_invalid_csr_is_not_approved_and_reason_is_given(overrides: dict[str, Any], reason: str) -> None:
+    refusal = approve.judge(request(**overrides), NODES)
+    assert re.search(reason, refusal), refusal
 
 
-def test_a_request_that_was_tampered_with_is_read_as_others_read_it_or_refused() -> None:
-    """Every byte changed, and every length: the signer must not find a name that was not judged."""
+def test_corrupted_csr_is_refused_or_parsed_as_cryptography_parses_it() -> None:
+    """Corrupt every byte and truncate at every length: the signer must not see a name that was not checked."""
     der = base64.b64decode("".join(base64.b64decode(pem()).decode().splitlines()[1:-1]))
-    read = 0
+    parsed = 0
     for number in range(len(der)):
         for changed in (
             der[:number],
             *(der[:number] + bytes([der[number] ^ bit]) + der[number + 1 :] for bit in (1, 128)),
         ):
             try:
-                subject, names = approve.parse(encoded(LONG.format(base64.b64encode(changed).decode()).encode()))
-                theirs = x509.load_der_x509_csr(changed)
-                alternative = theirs.extensions.get_extension_for_class(x509.SubjectAlternativeName).value
+                subject, names = approve.parse(
+                    encoded(PEM_TEMPLATE.format(base64.b64encode(changed).decode()).encode())
+                )
+                reference = x509.load_der_x509_csr(changed)
+                alternative = reference.extensions.get_extension_for_class(x509.SubjectAlternativeName).value
             except (approve.Refusal, ValueError, x509.ExtensionNotFound, x509.UnsupportedGeneralNameType):
                 continue
-            assert [text for _, text in subject] == [one.value for one in theirs.subject]
-            assert names == [str(one.value) for one in alternative]
-            read += 1
-    assert read > 100  # changes in keys and signatures, which the API checks
+            assert [text for _, text in subject] == [item.value for item in reference.subject]
+            assert names == [str(item.value) for item in alternative]
+            parsed += 1
+    assert parsed > 100  # changes in keys and signatures, which the API checks
 
 
 class Api:
-    """An API that holds requests; one of them changes before it is written."""
+    """A fake API that holds CSRs. The CSR named by `changed` is modified before its approval is written."""
 
     def __init__(self, *requests: dict[str, Any], changed: str = "") -> None:
         self.requests, self.changed, self.written = requests, changed, []
@@ -180,26 +182,26 @@ class Api:
         return dict(body)
 
 
-def test_what_fits_is_approved_and_the_rest_is_told_of() -> None:
+def test_valid_csr_is_approved_and_invalid_csr_is_reported() -> None:
     done = {**request(), "status": {"conditions": [{"type": "Denied", "status": "True"}]}}
     api = Api(request(), {**request(usages=[]), "metadata": {"name": "csr-2"}}, done)
-    approved, left = approve.approve(api.ask, NODES)
+    approved, pending = approve.approve(api.ask, NODES)
     assert approved == ["n1"]
-    assert list(left) == ["csr-2"]
+    assert list(pending) == ["csr-2"]
     ((path, body),) = api.written
     assert path == "/apis/certificates.k8s.io/v1/certificatesigningrequests/csr-1/approval"
     assert body["metadata"] == {"name": "csr-1", "uid": "u", "resourceVersion": "7"}
     assert body["spec"] == request()["spec"] | {"request": body["spec"]["request"]}
-    assert [(one["type"], one["status"]) for one in body["status"]["conditions"]] == [("Approved", "True")]
+    assert [(item["type"], item["status"]) for item in body["status"]["conditions"]] == [("Approved", "True")]
 
 
-def test_a_trial_writes_nothing() -> None:
+def test_check_mode_writes_no_approval() -> None:
     api = Api(request())
     assert approve.approve(api.ask, NODES, check=True) == (["n1"], {})
     assert api.written == []
 
 
-def test_one_that_somebody_else_decided_is_not_ours() -> None:
+def test_concurrently_modified_csr_is_not_reported_as_approved() -> None:
     assert approve.approve(Api(request(), changed="csr-1").ask, NODES) == ([], {})
 
 
@@ -220,8 +222,8 @@ else:
 
 
 @pytest.mark.parametrize("conflict", [False, True])
-def test_it_is_a_program(tmp_path: Path, conflict: bool) -> None:
-    """By itself, as the timer starts it: with the standard library and kubectl, without Ansible."""
+def test_approver_runs_as_a_standalone_script(tmp_path: Path, conflict: bool) -> None:
+    """Run the script as the timer does: with the standard library and kubectl, without Ansible."""
     kubectl = tmp_path / "kubectl"
     kubectl.write_text(KUBECTL.format(python=sys.executable), encoding="utf-8")
     kubectl.chmod(kubectl.stat().st_mode | stat.S_IXUSR)

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The client of the Kubernetes API, as far as it needs no API."""
+"""The parts of the Kubernetes API client that need no API server."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ def document(user: dict[str, str], server: str = "https://127.0.0.1:6443") -> di
     return {"clusters": [{"cluster": cluster}], "users": [{"user": user}]}
 
 
-def test_a_kubeconfig_with_a_certificate_or_a_token() -> None:
+def test_kubeconfig_credentials_are_parsed_and_hidden_from_repr() -> None:
     pair = {key: base64.b64encode(key.encode()).decode() for key in ("client-certificate-data", "client-key-data")}
     access = kube.parse_kubeconfig(document(pair), "admin.conf")
     assert (access.ca, access.certificate, access.key) == ("ca", "client-certificate-data", "client-key-data")
@@ -33,19 +33,19 @@ def test_a_kubeconfig_with_a_certificate_or_a_token() -> None:
 
 
 @pytest.mark.parametrize(
-    ("given", "reason"),
+    ("kubeconfig", "reason"),
     [
         ({}, "admin.conf: the current context has no 'clusters'"),
         ({"clusters": None, "users": None}, "admin.conf: the current context has no"),
         (document({}, "http://here"), "admin.conf: the server 'http://here' has to begin with https://"),
     ],
 )
-def test_a_kubeconfig_that_is_none(given: dict[str, Any], reason: str) -> None:
+def test_invalid_kubeconfig_is_refused(kubeconfig: dict[str, Any], reason: str) -> None:
     with pytest.raises(Failed, match=reason):
-        kube.parse_kubeconfig(given, "admin.conf")
+        kube.parse_kubeconfig(kubeconfig, "admin.conf")
 
 
-def test_a_ca_that_is_none() -> None:
+def test_invalid_ca_certificate_is_refused() -> None:
     with pytest.raises(Failed, match="can't be used"):
         Client(kube.Access("https://here", "no certificate"))
 
@@ -61,12 +61,12 @@ def test_a_ca_that_is_none() -> None:
         ),
     ],
 )
-def test_paths(resource: Resource, path: str) -> None:
+def test_resource_path_follows_api_group_and_scope(resource: Resource, path: str) -> None:
     assert resource.path("n" if resource.namespaced else "", "a") == path
 
 
 @pytest.mark.parametrize(
-    ("text", "said", "reason"),
+    ("text", "message", "reason"),
     [
         (json.dumps({"kind": "Status", "message": "no", "reason": "Invalid"}).encode(), "no", "Invalid"),
         (b"bad gateway", "bad gateway", ""),
@@ -74,10 +74,10 @@ def test_paths(resource: Resource, path: str) -> None:
         (b"[]", "[]", ""),
     ],
 )
-def test_refusals(text: bytes, said: str, reason: str) -> None:
+def test_error_response_yields_message_reason_and_status(text: bytes, message: str, reason: str) -> None:
     refusal = kube._refusal(502, text)
     assert isinstance(refusal, Refused)
-    assert (str(refusal), refusal.reason, refusal.status) == (said, reason, 502)
+    assert (str(refusal), refusal.reason, refusal.status) == (message, reason, 502)
 
 
 @pytest.mark.parametrize(
@@ -88,43 +88,43 @@ def test_refusals(text: bytes, said: str, reason: str) -> None:
         ([{"type": "MemoryPressure", "status": "False"}], "it has not said why"),
     ],
 )
-def test_unready(conditions: list[dict[str, str]], reason: str) -> None:
+def test_unready_reason_comes_from_the_ready_condition(conditions: list[dict[str, str]], reason: str) -> None:
     assert kube.unready({"status": {"conditions": conditions}}) == reason
 
 
-def scripted(monkeypatch: pytest.MonkeyPatch, answers: list[Exception | bytes], **options: float) -> Client:
-    """A client whose server gives these answers, one after the other."""
+def scripted(monkeypatch: pytest.MonkeyPatch, responses: list[Exception | bytes], **options: float) -> Client:
+    """Return a client whose server gives these responses in order."""
 
-    def answer(*_: object) -> bytes:
-        found = answers.pop(0)
+    def respond(*_: object) -> bytes:
+        found = responses.pop(0)
         if isinstance(found, Exception):
             raise found
         return found
 
     monkeypatch.setattr(kube, "context", lambda _: None)
-    monkeypatch.setattr(Client, "_answer", answer)
+    monkeypatch.setattr(Client, "_answer", respond)
     return Client(kube.Access("https://127.0.0.1:1", ""), sleep=lambda _: None, **options)
 
 
 @pytest.mark.parametrize(
-    ("error", "asked"),
+    ("error", "attempts"),
     [
         (ssl.SSLEOFError("EOF occurred in violation of protocol"), 2),
         (ConnectionResetError("reset"), 2),
         (ssl.SSLCertVerificationError("self-signed certificate"), 1),
     ],
 )
-def test_a_server_that_ends_is_asked_again_and_one_that_is_not_trusted_is_not(
-    monkeypatch: pytest.MonkeyPatch, error: Exception, asked: int
+def test_dropped_connection_is_retried_but_untrusted_certificate_is_not(
+    monkeypatch: pytest.MonkeyPatch, error: Exception, attempts: int
 ) -> None:
-    answers: list[Exception | bytes] = [error, b'{"kind": "Status"}']
-    client = scripted(monkeypatch, answers)
-    if asked == 1:
+    responses: list[Exception | bytes] = [error, b'{"kind": "Status"}']
+    client = scripted(monkeypatch, responses)
+    if attempts == 1:
         with pytest.raises(kube.Unreachable, match="self-signed"):
             client.request("GET", "/")
     else:
         assert client.request("GET", "/") == {"kind": "Status"}
-    assert len(answers) == 2 - asked
+    assert len(responses) == 2 - attempts
 
 
 FORBIDDEN = Refused("may not", 403, "Forbidden")
@@ -132,25 +132,25 @@ UNREADY = Refused("[-]informer-sync failed", 500)
 
 
 @pytest.mark.parametrize(
-    ("answers", "found"),
+    ("responses", "found"),
     [
         ([FORBIDDEN, UNREADY, FORBIDDEN, b"ok", b'{"kind": "Status"}'], "Status"),
         ([FORBIDDEN, b"ok", FORBIDDEN], "may not"),
     ],
 )
-def test_a_server_that_starts_refuses_everybody_and_is_asked_again(
-    monkeypatch: pytest.MonkeyPatch, answers: list[Exception | bytes], found: str
+def test_forbidden_is_retried_only_while_the_api_server_starts(
+    monkeypatch: pytest.MonkeyPatch, responses: list[Exception | bytes], found: str
 ) -> None:
-    client = scripted(monkeypatch, answers)
+    client = scripted(monkeypatch, responses)
     if found == "Status":
         assert client.request("GET", "/")["kind"] == found
     else:
         with pytest.raises(Refused, match=found):
             client.request("GET", "/")
-    assert not answers
+    assert not responses
 
 
-def test_a_server_that_starts_for_too_long(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_api_server_not_ready_within_timeout_is_unreachable(monkeypatch: pytest.MonkeyPatch) -> None:
     client = scripted(monkeypatch, [FORBIDDEN, UNREADY], patience=0)
     with pytest.raises(kube.Unreachable, match="is not ready"):
         client.request("GET", "/")

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Which pods leave a node, and why some don't."""
+"""Which pods a drain evicts, and why some remain."""
 
 from __future__ import annotations
 
@@ -13,10 +13,10 @@ from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes impo
 
 
 def pod(name: str = "web-1", owner: str = "ReplicaSet", **metadata: Any) -> dict[str, Any]:
-    about = {"name": name, "namespace": "shop", "labels": {"app": "web", "tier": "front"}, **metadata}
+    pod_metadata = {"name": name, "namespace": "shop", "labels": {"app": "web", "tier": "front"}, **metadata}
     if owner:
-        about["ownerReferences"] = [{"kind": owner}]
-    return {"metadata": about, "status": {"phase": "Running"}}
+        pod_metadata["ownerReferences"] = [{"kind": owner}]
+    return {"metadata": pod_metadata, "status": {"phase": "Running"}}
 
 
 def budget(name: str, selector: dict[str, Any], allowed: int = 0, namespace: str = "shop") -> dict[str, Any]:
@@ -28,7 +28,7 @@ def budget(name: str, selector: dict[str, Any], allowed: int = 0, namespace: str
 
 
 @pytest.mark.parametrize(
-    ("given", "leaves"),
+    ("live_pod", "evicted"),
     [
         (pod(), True),
         (pod(owner=""), True),
@@ -37,12 +37,12 @@ def budget(name: str, selector: dict[str, Any], allowed: int = 0, namespace: str
         ({**pod(owner="Job"), "status": {"phase": "Succeeded"}}, False),
     ],
 )
-def test_leaves(given: dict[str, Any], leaves: bool) -> None:
-    assert drain.leaves(given) is leaves
+def test_drain_skips_daemonset_mirror_and_completed_pods(live_pod: dict[str, Any], evicted: bool) -> None:
+    assert drain.leaves(live_pod) is evicted
 
 
 @pytest.mark.parametrize(
-    ("given", "budgets", "reason"),
+    ("live_pod", "budgets", "reason"),
     [
         (
             pod(),
@@ -73,5 +73,5 @@ def test_leaves(given: dict[str, Any], leaves: bool) -> None:
         ),
     ],
 )
-def test_explain(given: dict[str, Any], budgets: list[dict[str, Any]], reason: str) -> None:
-    assert drain.explain([given], budgets) == [reason]
+def test_drain_explains_why_a_pod_remains(live_pod: dict[str, Any], budgets: list[dict[str, Any]], reason: str) -> None:
+    assert drain.explain([live_pod], budgets) == [reason]

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Which keys there are, which one a Secret has, and what a copy of an older time needs."""
+"""Encryption at rest: the configured keys, the key of each Secret, and the keys that an older backup needs."""
 
 from __future__ import annotations
 
@@ -19,20 +19,22 @@ def config(*names: str) -> str:
     return f"resources:\n- providers:\n  - secretbox:\n      keys:\n{lines}  - identity: {{}}\n"
 
 
-def test_keys() -> None:
+def test_keys_are_parsed_from_the_encryption_configuration() -> None:
     assert restore.keys(config("key-1a", "key-2b")) == {"key-1a": "1a==", "key-2b": "2b=="}
 
 
 @pytest.mark.parametrize(
-    ("today", "then", "names"),
+    ("current_keys", "backup_keys", "names"),
     [
         (["key-1a"], ["key-1a"], ["key-1a"]),
-        (["key-2b"], ["key-1a"], ["key-2b", "key-1a"]),  # today's stays the one that is written with
+        (["key-2b"], ["key-1a"], ["key-2b", "key-1a"]),  # the current key remains the write key
         (["key-3c", "key-2b"], ["key-2b", "key-1a"], ["key-3c", "key-2b", "key-1a"]),
     ],
 )
-def test_a_copy_can_be_read_with_the_keys_of_its_time(today: list[str], then: list[str], names: list[str]) -> None:
-    text = restore.readable(config(*today), config(*then))
+def test_backup_keys_are_appended_after_the_current_keys(
+    current_keys: list[str], backup_keys: list[str], names: list[str]
+) -> None:
+    text = restore.readable(config(*current_keys), config(*backup_keys))
     assert text == config(*names)
 
 
@@ -45,7 +47,7 @@ def test_a_copy_can_be_read_with_the_keys_of_its_time(today: list[str], then: li
         (b"", ""),
     ],
 )
-def test_the_key_of_a_stored_value(value: bytes, key: str) -> None:
+def test_key_name_is_read_from_the_stored_value_prefix(value: bytes, key: str) -> None:
     assert encryption.key_of(value) == key
 
 
@@ -55,15 +57,15 @@ apiserver_encryption_config_controller_automatic_reload_last_timestamp_seconds{s
 
 
 @pytest.mark.parametrize(
-    ("metrics", "moment"),
+    ("metrics", "timestamp"),
     [(METRICS % "success", 1.8e9), (METRICS % "failure", 1.7e9), ("process_start_time_seconds 5\n", 5.0), ("", 0.0)],
 )
-def test_when_keys_were_read(metrics: str, moment: float) -> None:
-    assert encryption.read_at(metrics) == moment
+def test_config_load_time_is_last_successful_reload_or_process_start(metrics: str, timestamp: float) -> None:
+    assert encryption.read_at(metrics) == timestamp
 
 
-class Pages:
-    """An etcd that gives two values at a time."""
+class PagedEtcd:
+    """A fake etcd that returns two values per page."""
 
     def __init__(self, values: Mapping[bytes, bytes]) -> None:
         self.values = dict(sorted(values.items()))
@@ -81,9 +83,9 @@ class Pages:
         return {"kvs": kvs, "more": len(found) > 2}
 
 
-def test_all_secrets_are_counted_and_nothing_else() -> None:
+def test_only_secrets_are_counted_by_key_across_pages() -> None:
     values = {f"/registry/secrets/a/{n}".encode(): b"k8s:enc:secretbox:v1:key-1a:" for n in range(5)}
     values |= {b"/registry/secretsx/a": b"", b"/registry/configmaps/a": b"", b"/registry/secrets/b/0": b"k8s\x00"}
-    etcd = Pages(values)
+    etcd = PagedEtcd(values)
     assert encryption.count(encryption.stored(etcd)) == {"key-1a": 5, "": 1}
     assert etcd.asked == 3

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A node and its pods as metrics, by a kubectl that says what the API says."""
+"""Node and pod metrics, collected through a fake kubectl that prints API responses."""
 
 from __future__ import annotations
 
@@ -36,7 +36,7 @@ def node(*conditions: tuple[str, str]) -> dict[str, Any]:
         ((), 0),
     ],
 )
-def test_what_is_printed(
+def test_node_readiness_and_container_restarts_are_printed(
     tmp_path: Path,
     monkeypatch: pytest.MonkeyPatch,
     capsys: pytest.CaptureFixture[str],
@@ -58,7 +58,7 @@ def test_what_is_printed(
     ]
 
 
-def test_a_node_without_the_api_is_not_ready(
+def test_node_is_reported_not_ready_when_the_api_is_unreachable(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
 ) -> None:
     kubectl = tmp_path / "kubectl"
@@ -66,6 +66,6 @@ def test_a_node_without_the_api_is_not_ready(
     kubectl.chmod(0o755)
     monkeypatch.setenv("PATH", str(tmp_path), prepend=":")
     assert figures.main("n1", "kubelet.conf") == 0
-    said = capsys.readouterr()
-    assert "holdfast_kubernetes_node_ready 0\n" in said.out
-    assert said.err == "the API does not tell of n1: refused\n"
+    output = capsys.readouterr()
+    assert "holdfast_kubernetes_node_ready 0\n" in output.out
+    assert output.err == "the API does not tell of n1: refused\n"

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""When a control plane may stop: etcd can spare its member, and the others' API servers serve."""
+"""A control plane node may stop when etcd can spare its member and the other API servers are ready."""
 
 from __future__ import annotations
 
@@ -14,32 +14,37 @@ from ansible_collections.holdfast.platform.plugins.module_utils._etcd.guard impo
 from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes.guard import State
 
 MEMBERS = [Member(name, name, (f"https://{name}:2380",), (f"https://{name}:2379",)) for name in "abc"]
-WELL = Etcd(MEMBERS, {name: Status(name, name, "a", "3.6.8", 1, 1, 1, False) for name in "abc"})
-DOWN = replace(WELL, answers={**WELL.answers, "c": "no answer"})
+HEALTHY = Etcd(MEMBERS, {name: Status(name, name, "a", "3.6.8", 1, 1, 1, False) for name in "abc"})
+DOWN = replace(HEALTHY, answers={**HEALTHY.answers, "c": "no answer"})
 
 
 @pytest.mark.parametrize(
     ("etcd", "unready", "name", "reasons"),
     [
-        pytest.param(WELL, {}, "a", [], id="all are well"),
-        pytest.param(WELL, {"b": "closed"}, "a", ["the API server of b is not ready: closed"], id="one of them"),
-        pytest.param(WELL, {"b": "status 500"}, "b", [], id="its own, which is to be mended"),
-        pytest.param(WELL, {"a": "x", "b": "x", "c": "x"}, "b", [], id="nobody serves, and one has to begin"),
+        pytest.param(HEALTHY, {}, "a", [], id="all healthy"),
+        pytest.param(
+            HEALTHY, {"b": "closed"}, "a", ["the API server of b is not ready: closed"],
+            id="another API server is not ready",
+        ),
+        pytest.param(HEALTHY, {"b": "status 500"}, "b", [], id="its own API server needs the repair"),
+        pytest.param(HEALTHY, {"a": "x", "b": "x", "c": "x"}, "b", [], id="no API server is ready, one goes first"),
         pytest.param(
             DOWN, {"b": "x"}, "b", ["c is down: no answer", "1 healthy of 3 voters would be left, and the quorum is 2"],
-            id="etcd can't spare it, whatever its API server does",
+            id="etcd would lose quorum, regardless of the API server",
         ),
-        pytest.param(DOWN, {"c": "x"}, "c", [], id="nothing of it runs"),
-        pytest.param(WELL, {"new": "no answer"}, "a", [], id="a host that has yet to join"),
+        pytest.param(DOWN, {"c": "x"}, "c", [], id="its etcd member and API server are both down"),
+        pytest.param(HEALTHY, {"new": "no answer"}, "a", [], id="a host that has not joined yet"),
     ],
 )  # fmt: skip
-def test_reasons(etcd: Etcd, unready: dict[str, str], name: str, reasons: list[str]) -> None:
+def test_guard_lists_reasons_not_to_stop_a_control_plane_node(
+    etcd: Etcd, unready: dict[str, str], name: str, reasons: list[str]
+) -> None:
     assert State(etcd, unready).reasons(name) == reasons
 
 
-def test_an_api_server_has_to_serve_afterwards_that_did_before() -> None:
-    broken = State(WELL, {"a": "status 500"})
-    assert broken.missing("a", State(WELL)) == ["its API server is not ready: status 500"]
+def test_api_server_that_was_ready_before_must_be_ready_afterwards() -> None:
+    broken = State(HEALTHY, {"a": "status 500"})
+    assert broken.missing("a", State(HEALTHY)) == ["its API server is not ready: status 500"]
     assert broken.missing("a", None) == ["its API server is not ready: status 500"]
     assert broken.missing("a", broken) == []
-    assert broken.missing("b", State(WELL)) == []
+    assert broken.missing("b", State(HEALTHY)) == []

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What is wrong with a Kubernetes cluster, from one reading; and questions to name servers, with their answers."""
+"""Kubernetes cluster health problems derived from one reading, and the DNS queries and responses of the check."""
 
 from __future__ import annotations
 
@@ -17,8 +17,8 @@ from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes.serv
 
 
 def node(name: str, unschedulable: bool = False, **conditions: str) -> dict[str, Any]:
-    said = {"Ready": "True", "DiskPressure": "False", **conditions}
-    listed = [{"type": kind, "status": status, "message": f"{kind} it is"} for kind, status in said.items()]
+    reported = {"Ready": "True", "DiskPressure": "False", **conditions}
+    listed = [{"type": kind, "status": status, "message": f"{kind} it is"} for kind, status in reported.items()]
     return {
         "metadata": {"name": name},
         "spec": {"unschedulable": True} if unschedulable else {},
@@ -26,7 +26,7 @@ def node(name: str, unschedulable: bool = False, **conditions: str) -> dict[str,
     }
 
 
-GOOD = Reading(
+HEALTHY = Reading(
     nodes=[node("n1"), node("n2")],
     servers={"https://10.0.1.11:6443": ""},
     names={"10.96.0.10": "", "10.244.1.2": ""},
@@ -34,40 +34,46 @@ GOOD = Reading(
 )
 
 
-def test_a_good_cluster() -> None:
-    assert health.judge(["n1", "n2"], GOOD, metrics=True) == []
+def test_healthy_cluster_has_no_problems() -> None:
+    assert health.judge(["n1", "n2"], HEALTHY, metrics=True) == []
 
 
 @pytest.mark.parametrize(
     ("reading", "problem"),
     [
-        (replace(GOOD, nodes=[node("n1")]), "n2 is not in the cluster"),
-        (replace(GOOD, nodes=[*GOOD.nodes, node("n3")]), "n3 is in the cluster, and nobody declared it"),
-        (replace(GOOD, nodes=[node("n1", Ready="Unknown"), node("n2")]), "n1 is not ready: Ready it is"),
-        (replace(GOOD, nodes=[{"metadata": {"name": "n1"}}, node("n2")]), "n1 is not ready: it has not said why"),
-        (replace(GOOD, nodes=[node("n1", DiskPressure="True"), node("n2")]), "n1 has DiskPressure: DiskPressure it is"),
-        (replace(GOOD, nodes=[node("n1", unschedulable=True), node("n2")]), "n1 takes no new pods: it is cordoned"),
-        (replace(GOOD, serving=Look(lacking={"n1": "x"})), "n1: its kubelet has no certificate: x"),
-        (replace(GOOD, serving=Look(silent={"n1": "x"})), "n1: its kubelet does not answer: x"),
-        (replace(GOOD, waiting=["n1"]), "n1 waits for its certificate's approval"),
-        (replace(GOOD, undecided={"csr-1": "x"}), "the request csr-1 is undecided: x"),
-        (replace(GOOD, servers={"https://10.0.1.11:6443": "x"}), "https://10.0.1.11:6443 is not ready: x"),
-        (replace(GOOD, names={"10.96.0.10": "timed out"}), "the name server at 10.96.0.10 does not answer: timed out"),
-        (replace(GOOD, metrics="x"), "there are no metrics: x"),
-        (replace(GOOD, metrics=["n1"]), "n2 has no metrics"),
+        (replace(HEALTHY, nodes=[node("n1")]), "n2 is not in the cluster"),
+        (replace(HEALTHY, nodes=[*HEALTHY.nodes, node("n3")]), "n3 is in the cluster, and nobody declared it"),
+        (replace(HEALTHY, nodes=[node("n1", Ready="Unknown"), node("n2")]), "n1 is not ready: Ready it is"),
+        (replace(HEALTHY, nodes=[{"metadata": {"name": "n1"}}, node("n2")]), "n1 is not ready: it has not said why"),
+        (
+            replace(HEALTHY, nodes=[node("n1", DiskPressure="True"), node("n2")]),
+            "n1 has DiskPressure: DiskPressure it is",
+        ),
+        (replace(HEALTHY, nodes=[node("n1", unschedulable=True), node("n2")]), "n1 takes no new pods: it is cordoned"),
+        (replace(HEALTHY, serving=Look(lacking={"n1": "x"})), "n1: its kubelet has no certificate: x"),
+        (replace(HEALTHY, serving=Look(silent={"n1": "x"})), "n1: its kubelet does not answer: x"),
+        (replace(HEALTHY, waiting=["n1"]), "n1 waits for its certificate's approval"),
+        (replace(HEALTHY, undecided={"csr-1": "x"}), "the request csr-1 is undecided: x"),
+        (replace(HEALTHY, servers={"https://10.0.1.11:6443": "x"}), "https://10.0.1.11:6443 is not ready: x"),
+        (
+            replace(HEALTHY, names={"10.96.0.10": "timed out"}),
+            "the name server at 10.96.0.10 does not answer: timed out",
+        ),
+        (replace(HEALTHY, metrics="x"), "there are no metrics: x"),
+        (replace(HEALTHY, metrics=["n1"]), "n2 has no metrics"),
     ],
 )
-def test_what_is_wrong_is_told(reading: Reading, problem: str) -> None:
+def test_each_cluster_problem_is_reported(reading: Reading, problem: str) -> None:
     problems = health.judge(["n1", "n2"], reading, metrics=True)
     assert problem in problems
     assert len(problems) <= 2
 
 
-def test_metrics_that_nobody_declared_are_not_missed() -> None:
-    assert health.judge(["n1", "n2"], replace(GOOD, metrics="x"), metrics=False) == []
+def test_missing_metrics_are_ignored_when_not_enabled() -> None:
+    assert health.judge(["n1", "n2"], replace(HEALTHY, metrics="x"), metrics=False) == []
 
 
-def test_a_question_is_what_rfc_1035_says() -> None:
+def test_dns_query_is_encoded_per_rfc_1035() -> None:
     assert health.question(0x1234, "a.bc.") == bytes.fromhex("1234 0100 0001 0000 0000 0000 0161 026263 00 0001 0001")
 
 
@@ -76,7 +82,7 @@ def header(number: int = 7, flags: int = 0x8180, answers: int = 1) -> bytes:
 
 
 @pytest.mark.parametrize(
-    ("answer", "said"),
+    ("response", "reported"),
     [
         (header(), ""),
         (header(number=8), "its answer is to something else"),
@@ -87,5 +93,5 @@ def header(number: int = 7, flags: int = 0x8180, answers: int = 1) -> bytes:
         (b"\0\7", "its answer is cut off"),
     ],
 )
-def test_answers(answer: bytes, said: str) -> None:
-    assert health.verdict(answer, 7) == said
+def test_dns_response_errors_are_described(response: bytes, reported: str) -> None:
+    assert health.verdict(response, 7) == reported

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What would be lost with a namespace or with the definition of a kind."""
+"""The objects that would be lost by deleting a namespace or a CustomResourceDefinition."""
 
 from __future__ import annotations
 
@@ -26,14 +26,16 @@ def held(kind: str, name: str, owner: str = "", version: str = "v1") -> Object:
 
 
 @pytest.mark.parametrize(
-    ("found", "missed"),
+    ("found", "lost"),
     [
-        pytest.param([held("ResourceQuota", "quota")], [], id="ours"),
-        pytest.param([held("ResourceQuota", "theirs")], ["ResourceQuota shop/theirs"], id="of our kind"),
+        pytest.param([held("ResourceQuota", "quota")], [], id="declared object"),
         pytest.param(
-            [held("ConfigMap", "kube-root-ca.crt"), held("ServiceAccount", "default")], [], id="what each one has"
+            [held("ResourceQuota", "theirs")], ["ResourceQuota shop/theirs"], id="foreign object of a declared kind"
         ),
-        pytest.param([held("Event", "x"), held("Lease", "x"), held("Endpoints", "x")], [], id="comes and goes"),
+        pytest.param(
+            [held("ConfigMap", "kube-root-ca.crt"), held("ServiceAccount", "default")], [], id="namespace defaults"
+        ),
+        pytest.param([held("Event", "x"), held("Lease", "x"), held("Endpoints", "x")], [], id="transient objects"),
         pytest.param(
             [
                 held("Deployment", "web", version="apps/v1"),
@@ -41,18 +43,20 @@ def held(kind: str, name: str, owner: str = "", version: str = "v1") -> Object:
                 held("Pod", "p", "web-1"),
             ],
             ["Deployment.apps shop/web"],
-            id="counted by its owner",
+            id="dependents count as their owner",
         ),
-        pytest.param([held("Secret", "s", "far-away")], ["Secret shop/s"], id="its owner is elsewhere"),
-        pytest.param([{"apiVersion": "x/v1", "kind": "Sum", "metadata": {"name": "x"}}], [], id="is stored nowhere"),
+        pytest.param([held("Secret", "s", "far-away")], ["Secret shop/s"], id="owner is elsewhere"),
+        pytest.param(
+            [{"apiVersion": "x/v1", "kind": "Sum", "metadata": {"name": "x"}}], [], id="object that is not persisted"
+        ),
     ],
 )
-def test_what_others_would_miss(found: list[Object], missed: list[str]) -> None:
-    assert [str(one) for one in kube_held.others(found, {QUOTA})] == missed
+def test_only_foreign_objects_count_as_data_loss(found: list[Object], lost: list[str]) -> None:
+    assert [str(key) for key in kube_held.others(found, {QUOTA})] == lost
 
 
 @pytest.mark.parametrize(
-    ("live", "missed", "silent", "name", "what"),
+    ("live", "lost", "unavailable_apis", "name", "description"),
     [
         (SHOP, 0, [], "", ""),
         (SHOP, 1, [], "namespace/shop", "holds 1 object of others (Pod shop/0)"),
@@ -63,25 +67,27 @@ def test_what_others_would_miss(found: list[Object], missed: list[str]) -> None:
         (WIDGETS, 1, [], "definition/widgets.test", "holds 1 object of others"),
     ],
 )
-def test_a_loss_has_a_name(live: Object, missed: int, silent: list[str], name: str, what: str) -> None:
-    loss = kube_held.loss(live, [Key("", "Pod", "shop", str(number)) for number in range(missed)], silent)
+def test_data_loss_has_a_confirmation_name_and_a_description(
+    live: Object, lost: int, unavailable_apis: list[str], name: str, description: str
+) -> None:
+    loss = kube_held.loss(live, [Key("", "Pod", "shop", str(number)) for number in range(lost)], unavailable_apis)
     assert (loss.name if loss else "") == name
-    assert what in (loss.what if loss else "")
+    assert description in (loss.what if loss else "")
 
 
-@pytest.mark.parametrize(("phase", "missed"), [("Bound", ["PersistentVolumeClaim shop/data"]), ("Released", [])])
-def test_a_volume_that_somebody_claims_is_in_use(phase: str, missed: list[str]) -> None:
+@pytest.mark.parametrize(("phase", "lost"), [("Bound", ["PersistentVolumeClaim shop/data"]), ("Released", [])])
+def test_persistent_volume_is_in_use_only_while_bound(phase: str, lost: list[str]) -> None:
     claim = {"name": "data", "namespace": "shop", "uid": "1"}
     live = {"apiVersion": "v1", "kind": "PersistentVolume", "metadata": {"name": "a-1"}, "spec": {"claimRef": claim}}
     live["status"] = {"phase": phase}
-    client = kube.Client(kube.Access("https://127.0.0.1:1", ""))  # is not asked
+    client = kube.Client(kube.Access("https://127.0.0.1:1", ""))  # never called
     found = kube_held.others(kube_held.contents(client, live, []), ())
-    assert [str(one) for one in found] == missed
+    assert [str(key) for key in found] == lost
     assert kube_held.name(live) == "volume/a-1"
 
 
 @pytest.mark.parametrize(
-    ("one", "stays"),
+    ("key", "stays"),
     [
         (Key("", "Namespace", "", "shop"), True),
         (QUOTA, True),
@@ -90,5 +96,5 @@ def test_a_volume_that_somebody_claims_is_in_use(phase: str, missed: list[str]) 
         (Key("storage.k8s.io", "StorageClass", "", "fast"), False),
     ],
 )
-def test_a_namespace_stays_with_what_protects_it(one: Key, stays: bool) -> None:
-    assert kube_held.stays(one, {Key("", "Namespace", "", "shop")}) is stays
+def test_kept_namespace_keeps_the_objects_inside_it(key: Key, stays: bool) -> None:
+    assert kube_held.stays(key, {Key("", "Namespace", "", "shop")}) is stays

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What follows from what lies on a host, and what kubeadm is told."""
+"""The membership state derived from a host's files, the kubeadm configuration, and static pod restarts."""
 
 from __future__ import annotations
 
@@ -33,38 +33,40 @@ from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes.clie
         (kubernetes_kubeadm.Host(joined=True, begun="restore"), False, "unformed"),
     ],
 )
-def test_standing(host: kubernetes_kubeadm.Host, live: bool, standing: str) -> None:
+def test_membership_state_follows_from_host_and_cluster(
+    host: kubernetes_kubeadm.Host, live: bool, standing: str
+) -> None:
     assert kubernetes_kubeadm.standing(host, live=live) == standing
 
 
-def test_the_configuration_is_for_the_version_that_is_installed() -> None:
+def test_configuration_is_pinned_to_the_installed_version() -> None:
     config = "kind: InitConfiguration\n---\nkubernetesVersion: v1.37.0\nkind: ClusterConfiguration\n"
     assert "kubernetesVersion: v1.36.3\n" in kubernetes_kubeadm.pinned(config, "v1.36.3")
 
 
-def test_an_image_of_etcd_that_runs_stays() -> None:
+def test_running_etcd_image_tag_is_kept() -> None:
     config = "etcd:\n  local:\n    imageTag: 3.6.8-0\nkubernetesVersion: v1.37.0\n"
     assert "    imageTag: 3.6.6-0\n" in kubernetes_kubeadm.pinned(config, "v1.36.3", "3.6.6-0")
     assert "    imageTag: 3.6.8-0\n" in kubernetes_kubeadm.pinned(config, "v1.36.3")
 
 
 @pytest.mark.parametrize(
-    ("stopped", "there", "kept"),
+    ("stopped", "existing", "kept"),
     [
-        (False, "/var/lib/etcd", "/var/lib/etcd"),  # a cluster keeps the directory that it was founded with
-        (True, "/var/lib/etcd", "/var/lib/etcd"),  # also while its pods must not run
+        (False, "/var/lib/etcd", "/var/lib/etcd"),  # a cluster keeps the directory it was bootstrapped with
+        (True, "/var/lib/etcd", "/var/lib/etcd"),  # even while its pods are stopped
         (False, "", "/var/lib/kubernetes/etcd"),
     ],
 )
-def test_a_member_of_etcd_keeps_its_directory(
-    stopped: bool, there: str, kept: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+def test_etcd_member_keeps_its_data_directory(
+    stopped: bool, existing: str, kept: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    places = [tmp_path / "manifests", tmp_path / "stopped"]
-    for name, place in zip(("MANIFESTS", "STOPPED"), places, strict=True):
-        place.mkdir()
-        monkeypatch.setattr(kubernetes_kubeadm, name, place)
-    if there:
-        (places[stopped] / "etcd.yaml").write_text(f"  - command:\n    - etcd\n    - --data-dir={there}\n")
+    directories = [tmp_path / "manifests", tmp_path / "stopped"]
+    for name, manifest_dir in zip(("MANIFESTS", "STOPPED"), directories, strict=True):
+        manifest_dir.mkdir()
+        monkeypatch.setattr(kubernetes_kubeadm, name, manifest_dir)
+    if existing:
+        (directories[stopped] / "etcd.yaml").write_text(f"  - command:\n    - etcd\n    - --data-dir={existing}\n")
     monkeypatch.setattr(kubernetes_kubeadm, "run", lambda *_, **__: Done(0, "v1.36.3\n", ""))
     config = "kind: ClusterConfiguration\netcd:\n  local:\n    dataDir: /var/lib/kubernetes/etcd\n"
     assert f"    dataDir: {kept}\n" in kubernetes_kubeadm.Kubeadm(config).config
@@ -75,16 +77,16 @@ def test_a_member_of_etcd_keeps_its_directory(
     [
         ([], "", []),
         (["SystemVerification"], "DirAvailable--var-lib-etcd", ["DirAvailable--var-lib-etcd", "SystemVerification"]),
-        (["SystemVerification"], "all", ["all"]),  # kubeadm refuses `all` beside others
+        (["SystemVerification"], "all", ["all"]),  # kubeadm rejects `all` combined with other checks
         (["all"], "DirAvailable--var-lib-etcd", ["all"]),
     ],
 )
-def test_checks_whose_failure_is_accepted(declared: list[str], more: str, checks: list[str]) -> None:
+def test_ignored_preflight_errors_are_merged(declared: list[str], more: str, checks: list[str]) -> None:
     line = "kind: InitConfiguration\nnodeRegistration:\n  ignorePreflightErrors: {}\n  name: a\n"
     assert kubernetes_kubeadm.accepting(line.format(json.dumps(declared)), more) == line.format(json.dumps(checks))
 
 
-def test_a_new_member_takes_a_disk_that_is_in_use_but_never_data_of_another_member(tmp_path: Path) -> None:
+def test_new_member_accepts_nonempty_directory_but_not_old_etcd_data(tmp_path: Path) -> None:
     config = f"etcd:\n  local:\n    dataDir: {tmp_path}\n"
     (tmp_path / "lost+found").mkdir()
     (tmp_path / "holdfast").mkdir()
@@ -96,7 +98,7 @@ def test_a_new_member_takes_a_disk_that_is_in_use_but_never_data_of_another_memb
         kubernetes_kubeadm.check_data(config)
 
 
-def test_who_leaves_puts_nothing_aside_but_its_own_data(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_leaving_node_moves_aside_only_its_own_etcd_data(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(kubernetes_kubeadm, "MANIFESTS", tmp_path)
     monkeypatch.setattr(kubernetes_kubeadm, "NETWORK", ())
     monkeypatch.setattr(kubernetes_kubeadm, "run", lambda *_, **__: Done(0, "", ""))
@@ -112,7 +114,7 @@ def test_who_leaves_puts_nothing_aside_but_its_own_data(tmp_path: Path, monkeypa
     }
 
 
-def test_processes_of_a_pod_are_told_from_another_service_of_the_same_program(
+def test_pod_processes_exclude_other_services_with_the_same_binary(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     groups = {"7": "0::/kubepods.slice/kubepods-burstable.slice/cri-containerd-1.scope", "8": "0::/system.slice/etcd"}
@@ -123,25 +125,25 @@ def test_processes_of_a_pod_are_told_from_another_service_of_the_same_program(
     assert static.processes("etcd", tmp_path) == ["7"]
 
 
-def test_an_image_has_a_tag() -> None:
+def test_image_tag_is_read_from_the_manifest() -> None:
     assert static.tag("    image: registry.example.org:5000/etcd:3.6.8-0\n    name: etcd\n") == "3.6.8-0"
     assert static.tag("") == ""
 
 
-def test_who_joins_has_the_version_of_the_cluster() -> None:
+def test_joining_node_must_match_the_cluster_version() -> None:
     member.check_version("v1.36.3", "v1.36.3")
     member.check_version("v1.36.3", "")
     with pytest.raises(Failed, match=r"kubelet v1\.36\.3, and the cluster has v1\.35\.4\. Upgrade the cluster first"):
         member.check_version("v1.36.3", "v1.35.4")
 
 
-def test_tokens_have_the_form_that_the_api_asks_for_and_differ() -> None:
+def test_bootstrap_tokens_are_well_formed_and_unique() -> None:
     tokens = {".".join(kubernetes_kubeadm.bootstrap_token()) for _ in range(20)}
     assert len(tokens) == 20
     assert all(re.fullmatch(r"[a-z0-9]{6}\.[a-z0-9]{16}", token) for token in tokens)
 
 
-def test_a_token_lets_join_and_nothing_else() -> None:
+def test_bootstrap_token_allows_authentication_only_and_expires() -> None:
     secret = kubernetes_kubeadm.token_secret("abcdef", "0123456789abcdef", "2026-11-22T04:00:00Z")
     assert secret["metadata"] == {"name": "bootstrap-token-abcdef", "namespace": "kube-system"}
     data = secret["stringData"]
@@ -151,12 +153,12 @@ def test_a_token_lets_join_and_nothing_else() -> None:
     assert data["expiration"] == "2026-11-22T04:00:00Z"
 
 
-def test_discovery_carries_the_authority_and_the_user() -> None:
-    told = json.loads(
+def test_discovery_kubeconfig_contains_the_ca_and_the_user() -> None:
+    kubeconfig = json.loads(
         kubernetes_kubeadm.discovery({"token": "abcdef.0123456789abcdef"}, "https://127.0.0.1:7443", b"CA")
     )
-    assert told["users"][0]["user"] == {"token": "abcdef.0123456789abcdef"}
-    assert base64.b64decode(told["clusters"][0]["cluster"]["certificate-authority-data"]) == b"CA"
+    assert kubeconfig["users"][0]["user"] == {"token": "abcdef.0123456789abcdef"}
+    assert base64.b64decode(kubeconfig["clusters"][0]["cluster"]["certificate-authority-data"]) == b"CA"
 
 
 MANIFEST = """spec:
@@ -166,7 +168,7 @@ MANIFEST = """spec:
     - --heartbeat-interval=100
 {first}    - --name=a
 """
-FOUNDED = MANIFEST.format(first="    - --initial-cluster=a=https://10.0.0.1:2380\n")
+BOOTSTRAPPED = MANIFEST.format(first="    - --initial-cluster=a=https://10.0.0.1:2380\n")
 JOINED = MANIFEST.format(
     first="    - --initial-cluster=a=https://10.0.0.1:2380,b=https://10.0.0.2:2380\n"
     "    - --initial-cluster-state=existing\n"
@@ -180,24 +182,26 @@ def pods(etcd: str, api: str = "api") -> dict[str, str]:
 @pytest.mark.parametrize(
     ("before", "after", "found"),
     [
-        (pods(FOUNDED), pods(FOUNDED), {}),
-        (pods(JOINED), pods(FOUNDED), {}),  # how it first started is no difference
-        (pods(FOUNDED), pods(FOUNDED, "new"), {"kube-apiserver": "new"}),
-        (pods(JOINED), pods(FOUNDED.replace("=100", "=250")), {"etcd": JOINED.replace("=100", "=250")}),
-        (pods(""), pods(FOUNDED), {"etcd": FOUNDED}),
+        (pods(BOOTSTRAPPED), pods(BOOTSTRAPPED), {}),
+        (pods(JOINED), pods(BOOTSTRAPPED), {}),  # the initial-cluster flags do not count as a change
+        (pods(BOOTSTRAPPED), pods(BOOTSTRAPPED, "new"), {"kube-apiserver": "new"}),
+        (pods(JOINED), pods(BOOTSTRAPPED.replace("=100", "=250")), {"etcd": JOINED.replace("=100", "=250")}),
+        (pods(""), pods(BOOTSTRAPPED), {"etcd": BOOTSTRAPPED}),
     ],
 )
-def test_changes(before: dict[str, str], after: dict[str, str], found: dict[str, str]) -> None:
+def test_manifest_changes_ignore_and_keep_initial_cluster_flags(
+    before: dict[str, str], after: dict[str, str], found: dict[str, str]
+) -> None:
     assert static.changes(before, after) == found
 
 
-def test_a_member_is_told_how_it_first_starts() -> None:
+def test_initial_cluster_flags_are_replaced_in_the_etcd_manifest() -> None:
     first = "".join(line for line in JOINED.splitlines(keepends=True) if "initial-cluster" in line)
-    assert static.begun_with(FOUNDED, first) == JOINED
+    assert static.begun_with(BOOTSTRAPPED, first) == JOINED
 
 
-def pod(ready: str, said: str = "") -> dict[str, object]:
-    return {"status": {"conditions": [{"type": "Ready", "status": ready, "message": said}]}}
+def pod(ready: str, content: str = "") -> dict[str, object]:
+    return {"status": {"conditions": [{"type": "Ready", "status": ready, "message": content}]}}
 
 
 @pytest.mark.parametrize(
@@ -209,11 +213,11 @@ def pod(ready: str, said: str = "") -> dict[str, object]:
         (pod("False"), "it has not said why"),
     ],
 )
-def test_trouble(found: dict[str, object] | None, reason: str) -> None:
+def test_static_pod_reports_why_it_is_not_ready(found: dict[str, object] | None, reason: str) -> None:
     assert static.trouble(found) == reason
 
 
-def test_documents_by_kind() -> None:
+def test_configuration_is_split_into_documents_by_kind() -> None:
     text = "kind: InitConfiguration\na: 1\n---\nb: 2\nkind: ClusterConfiguration\n"
     assert kubernetes_kubeadm.documents(text) == {
         "InitConfiguration": "kind: InitConfiguration\na: 1",
@@ -221,35 +225,35 @@ def test_documents_by_kind() -> None:
     }
 
 
-def test_a_configuration_without_a_cluster_is_refused(monkeypatch: pytest.MonkeyPatch) -> None:
-    said = "a: 1\nkind: InitConfiguration\n"
+def test_missing_cluster_configuration_is_refused(monkeypatch: pytest.MonkeyPatch) -> None:
+    content = "a: 1\nkind: InitConfiguration\n"
     monkeypatch.setattr(
-        kubernetes_kubeadm, "run", lambda argv, **_: Done(0, "v1.36.3\n" if "version" in argv else said, "")
+        kubernetes_kubeadm, "run", lambda argv, **_: Done(0, "v1.36.3\n" if "version" in argv else content, "")
     )
     with pytest.raises(Failed, match="no document of kind ClusterConfiguration"):
-        kubernetes_kubeadm.Kubeadm(said).declared()
+        kubernetes_kubeadm.Kubeadm(content).declared()
 
 
-def started(moment: str) -> dict[str, object]:
-    return {"status": {"containerStatuses": [{"state": {"running": {"startedAt": moment}}}]}}
+def started(timestamp: str) -> dict[str, object]:
+    return {"status": {"containerStatuses": [{"state": {"running": {"startedAt": timestamp}}}]}}
 
 
 @pytest.mark.parametrize(
-    ("found", "again"),
+    ("found", "restarted"),
     [
-        (started("2026-11-22T04:00:00Z"), True),  # within the second that is told
+        (started("2026-11-22T04:00:00Z"), True),  # startedAt has a resolution of one second
         (started("2026-11-22T04:00:09Z"), True),
         (started("2026-11-22T03:59:58Z"), False),
         ({"status": {"containerStatuses": [{"state": {"waiting": {}}}]}}, False),
         (None, False),
     ],
 )
-def test_who_has_begun_anew(found: dict[str, object] | None, again: bool) -> None:
+def test_pod_restart_is_detected_from_container_start_time(found: dict[str, object] | None, restarted: bool) -> None:
     ended = 1795320000.5  # 2026-11-22T04:00:00.5Z
-    assert (static.older(found, ended) == "") == again
+    assert (static.older(found, ended) == "") == restarted
 
 
-def test_certificates_that_are_old() -> None:
+def test_only_kubeadm_managed_certificates_near_expiry_are_listed() -> None:
     certificates = [
         {"name": "apiserver", "missing": False, "externallyManaged": False, "residualTime": 99},
         {"name": "etcd-peer", "missing": False, "externallyManaged": False, "residualTime": 100},
@@ -259,7 +263,7 @@ def test_certificates_that_are_old() -> None:
     assert member.old(json.dumps({"certificates": certificates}), 100) == ["apiserver"]
 
 
-def test_names_that_a_certificate_lacks(tmp_path: Path) -> None:
+def test_missing_subject_alternative_names_are_listed(tmp_path: Path) -> None:
     file = tmp_path / "apiserver.crt"
     names = "subjectAltName=DNS:control-a1,DNS:Api.example.org,IP:10.78.1.11,IP:fd00::1"
     key = ["-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:P-256", "-nodes", "-keyout", "/dev/null"]
@@ -286,27 +290,27 @@ esac
 
 
 @pytest.mark.parametrize("fails", [False, True])
-def test_a_certificate_takes_the_place_of_the_old_one_when_it_is_made(
+def test_certificate_is_replaced_only_if_kubeadm_succeeds(
     fails: bool, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    program, pki = tmp_path / "kubeadm", tmp_path / "pki"
-    program.write_text(KUBEADM)
-    program.chmod(0o755)
+    binary, pki = tmp_path / "kubeadm", tmp_path / "pki"
+    binary.write_text(KUBEADM)
+    binary.chmod(0o755)
     pki.mkdir()
     for name in ("ca.crt", "ca.key", "apiserver.crt", "apiserver.key"):
         (pki / name).write_text("old\n")
     monkeypatch.setattr(kubernetes_kubeadm, "PKI", pki)
     monkeypatch.setenv("FAIL", str(not fails).lower())
-    kubeadm = kubernetes_kubeadm.Kubeadm("apiVersion: v1\nkind: ClusterConfiguration\n", program=str(program))
+    kubeadm = kubernetes_kubeadm.Kubeadm("apiVersion: v1\nkind: ClusterConfiguration\n", program=str(binary))
     with pytest.raises(Failed) if fails else nullcontext():
         kubeadm.certify("apiserver")
-    left = {path.name: path.read_text().strip() for path in pki.iterdir()}
-    made = "old" if fails else "new"
-    assert left == {"ca.crt": "old", "ca.key": "old", "apiserver.crt": made, "apiserver.key": made}
+    remaining = {path.name: path.read_text().strip() for path in pki.iterdir()}
+    expected = "old" if fails else "new"
+    assert remaining == {"ca.crt": "old", "ca.key": "old", "apiserver.crt": expected, "apiserver.key": expected}
 
 
 class Machine:
-    """A control plane's manifests, and programs that run as long as theirs are there."""
+    """A fake control plane node. Each process runs as long as its manifest exists."""
 
     def __init__(self, root: Path, monkeypatch: pytest.MonkeyPatch) -> None:
         self.manifests, self.aside = root / "manifests", root / "aside"
@@ -323,18 +327,16 @@ class Machine:
         return Done(0, "", "")
 
     def processes(self, name: str) -> list[str]:
-        there = (self.manifests / f"{name}.yaml").exists()
-        if not there:
+        existing = (self.manifests / f"{name}.yaml").exists()
+        if not existing:
             self.ended.append(name)
-        return ["1"] if there else []
+        return ["1"] if existing else []
 
     def get(self, _path: str) -> dict[str, object]:
         return {"status": {**started("2099-01-01T00:00:00Z")["status"], **pod("True")["status"]}}
 
 
-def test_the_api_server_ends_before_etcd_and_is_back_with_its_own_manifest(
-    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
-) -> None:
+def test_api_server_stops_before_etcd_and_keeps_its_manifest(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     machine = Machine(tmp_path, monkeypatch)
     static.Pods(machine, "a").renew({"etcd": "new etcd", "kube-scheduler": "new kube-scheduler"}, 5)
     assert machine.ended == ["kube-apiserver", "etcd", "kube-scheduler"]
@@ -350,8 +352,8 @@ def test_the_api_server_ends_before_etcd_and_is_back_with_its_own_manifest(
 FLAG, REASON = "oidc-issuer-url", "kube-apiserver does not serve"
 
 
-def refuse(machine: Machine, monkeypatch: pytest.MonkeyPatch, text: str) -> None:
-    """Let the API server end as long as its manifest has a text."""
+def fail_api_server(machine: Machine, monkeypatch: pytest.MonkeyPatch, text: str) -> None:
+    """Make the API server fail as long as its manifest contains `text`."""
 
     def wait(*_: object) -> None:
         if text in (machine.manifests / "kube-apiserver.yaml").read_text():
@@ -360,42 +362,40 @@ def refuse(machine: Machine, monkeypatch: pytest.MonkeyPatch, text: str) -> None
     monkeypatch.setattr(static.Pods, "_wait", wait)
 
 
-def test_the_manifests_of_before_come_back_when_a_pod_does_not_serve(
-    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
-) -> None:
+def test_manifests_are_rolled_back_when_a_pod_is_not_ready(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     machine = Machine(tmp_path, monkeypatch)
     monkeypatch.setattr(static, "BEGINNING", tmp_path / "beginning")
-    refuse(machine, monkeypatch, FLAG)
+    fail_api_server(machine, monkeypatch, FLAG)
     before = static.present()
     new = {"etcd": "    image: etcd:2\n", "kube-apiserver": f"--{FLAG}", "kube-scheduler": "new"}
     with pytest.raises(static.Undone, match=f"(?s){REASON}.*are back, and serve"), static.beginning():
         static.Pods(machine, "a").renew(new, 5)
-    assert static.present() == {**before, "etcd": new["etcd"]}, "etcd of another version has no way back"
-    assert static.begun() == "", "nothing was cut off"
+    assert static.present() == {**before, "etcd": new["etcd"]}, "an etcd version change can't be rolled back"
+    assert static.begun() == "", "the restart was not interrupted"
 
 
-def test_when_nothing_serves_both_reasons_are_told(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_failed_rollback_reports_both_errors(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     machine = Machine(tmp_path, monkeypatch)
-    refuse(machine, monkeypatch, "")
+    fail_api_server(machine, monkeypatch, "")
     with pytest.raises(Failed, match=f"(?s){REASON}.*With the manifests of before: {REASON}") as failed:
         static.Pods(machine, "a").renew({"kube-apiserver": "new"}, 5)
     assert not isinstance(failed.value, static.Undone)
     assert static.present()["kube-apiserver"] == "old kube-apiserver"
 
 
-class Silent:
-    """A cluster without an API server that answers."""
+class UnreachableApi:
+    """A cluster in which no API server responds."""
 
     def get(self, _path: str) -> dict[str, object]:
         raise Unreachable("no answer")
 
 
-def test_manifests_are_compared_when_no_api_server_answers() -> None:
-    """New ones may be what it lacks."""
-    assert member.version(Silent()) == ""
+def test_cluster_version_is_empty_when_no_api_server_responds() -> None:
+    """The manifests must still be compared: new manifests may be what the API server needs."""
+    assert member.version(UnreachableApi()) == ""
 
 
-def test_who_starts_pods_anew_is_told_from_who_was_killed_at_it(
+def test_pod_restart_in_progress_is_distinguished_from_interrupted(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(static, "BEGINNING", tmp_path / "beginning")

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A static pod's program, by its manifest, and what it has against its flags."""
+"""The image and flags in a static pod's manifest, and the errors that its binary reports about those flags."""
 
 from __future__ import annotations
 
@@ -24,7 +24,7 @@ spec:
 """
 
 
-def test_a_manifest_names_image_and_flags() -> None:
+def test_image_and_flags_are_parsed_from_the_manifest() -> None:
     program = kube_program.Program.of(MANIFEST)
     assert program.image == "registry.k8s.io/kube-apiserver:v1.36.3"
     assert program.flags == {
@@ -40,20 +40,20 @@ def test_a_manifest_without_an_image_is_refused() -> None:
         kube_program.Program.of("")
 
 
-ENDS = "--etcd-servers must be specified"
+EXPECTED_ERROR = "--etcd-servers must be specified"
 
 
 @pytest.mark.parametrize(
-    ("said", "reason"),
+    ("output", "reason"),
     [
-        (f'I1220 options.go:1] external host\nE1220 run.go:72] "command failed" err="{ENDS}"\n', ""),
-        (f'E1220 run.go:72] "command failed" err="[{ENDS}, only one of x and y]"\n', "only one of x and y"),
-        (f'E1220 run.go:72] "command failed" err=<\n\t[{ENDS}, a\n\tb]\n >\n', "a\n\tb"),
-        (f"Error: {ENDS}\n", ""),
+        (f'I1220 options.go:1] external host\nE1220 run.go:72] "command failed" err="{EXPECTED_ERROR}"\n', ""),
+        (f'E1220 run.go:72] "command failed" err="[{EXPECTED_ERROR}, only one of x and y]"\n', "only one of x and y"),
+        (f'E1220 run.go:72] "command failed" err=<\n\t[{EXPECTED_ERROR}, a\n\tb]\n >\n', "a\n\tb"),
+        (f"Error: {EXPECTED_ERROR}\n", ""),
         ("panic: something else\n", ""),
         ("", ""),
         ("Usage:\n  kube-apiserver\nError: unknown flag: --x\n", "unknown flag: --x"),
     ],
 )
-def test_what_a_program_has_against_its_flags(said: str, reason: str) -> None:
-    assert kube_program.objection(said, ENDS) == reason
+def test_flag_errors_are_extracted_except_the_expected_error(output: str, reason: str) -> None:
+    assert kube_program.objection(output, EXPECTED_ERROR) == reason

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""When the control plane that is left may go on alone, and how its etcd is told."""
+"""When the surviving control plane node may recover from quorum loss alone, and how its etcd is configured for it."""
 
 from __future__ import annotations
 
@@ -23,14 +23,14 @@ MANIFEST = """\
 """
 
 
-def test_the_flag_is_there_once_and_the_first_line_of_a_cut_off_run_is_no_other() -> None:
+def test_force_new_cluster_flag_is_added_only_once() -> None:
     forced = restore.alone(MANIFEST)
     assert forced == MANIFEST.replace("    - etcd\n", "    - etcd\n    - --force-new-cluster\n")
     assert restore.alone(forced) == forced
 
 
 class Member:
-    """A member of etcd; leader None: it does not answer."""
+    """A fake etcd member. With leader None it does not respond."""
 
     def __init__(self, leader: str | None) -> None:
         self.leader = leader
@@ -42,30 +42,30 @@ class Member:
 
 
 @pytest.mark.parametrize(
-    ("own", "peers", "reason"),
+    ("own_leader", "peers", "reason"),
     [
-        pytest.param("0", [None, None], "", id="the others are lost"),
-        pytest.param("7", ["7", None], "its quorum is not lost", id="a majority is there"),
-        pytest.param("0", ["0", None], "etcd on b still answers", id="another one may go on, too"),
-        pytest.param(None, [None, None], "", id="its kubelet waits for the API and has not started it"),
-        pytest.param(None, ["0", None], "etcd on b still answers", id="another one does"),
+        pytest.param("0", [None, None], "", id="the other members are lost"),
+        pytest.param("7", ["7", None], "its quorum is not lost", id="quorum is intact"),
+        pytest.param("0", ["0", None], "etcd on b still answers", id="another survivor could also recover"),
+        pytest.param(None, [None, None], "", id="kubelet waits for the API and has not started etcd"),
+        pytest.param(None, ["0", None], "etcd on b still answers", id="only another member responds"),
     ],
 )
-def test_only_what_is_left_may_go_on(
-    own: str | None, peers: list[str | None], reason: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+def test_only_the_sole_surviving_member_may_force_a_new_cluster(
+    own_leader: str | None, peers: list[str | None], reason: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(static, "ASIDE", tmp_path)
     monkeypatch.setattr(static, "MANIFESTS", tmp_path / "manifests")
-    named = dict(zip("bc", map(Member, peers), strict=True))
+    peer_members = dict(zip("bc", map(Member, peers), strict=True))
     with pytest.raises(Failed, match="has no etcd"):
-        restore.check_lost(Member(own), named)
+        restore.check_lost(Member(own_leader), peer_members)
     (tmp_path / "manifests").mkdir()
     (tmp_path / "manifests/etcd.yaml").write_text(MANIFEST)
     if reason:
         with pytest.raises(Failed, match=reason):
-            restore.check_lost(Member(own), named)
+            restore.check_lost(Member(own_leader), peer_members)
     else:
-        restore.check_lost(Member(own), named)
-    # Cut off in the middle it goes on, whatever its etcd says.
+        restore.check_lost(Member(own_leader), peer_members)
+    # An interrupted recovery resumes, whatever its etcd reports.
     (tmp_path / "kube-apiserver.yaml").touch()
-    restore.check_lost(Member(own), named)
+    restore.check_lost(Member(own_leader), peer_members)

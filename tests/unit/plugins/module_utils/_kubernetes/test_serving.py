@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""How long a run waits for kubelets' certificates, and for whom."""
+"""How long a run waits for kubelet serving certificates, and for which nodes."""
 
 from __future__ import annotations
 
@@ -13,11 +13,11 @@ from ansible_collections.holdfast.platform.plugins.module_utils._host.wait impor
 from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes import serving
 from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes.serving import Look
 
-NONE = Look(lacking={"n1": "it has none yet"})
+NO_CERTIFICATE = Look(lacking={"n1": "it has none yet"})
 
 
-class Time:
-    """A clock that goes on while somebody sleeps."""
+class FakeTime:
+    """A fake clock that advances only during sleep."""
 
     def __init__(self) -> None:
         self.passed = 0.0
@@ -30,29 +30,31 @@ class Time:
         return Clock(lambda: self.passed, self.sleep)
 
 
-def nobody_asks(_method: str, _path: str, _body: Any) -> dict[str, Any]:
+def no_pending_csrs(_method: str, _path: str, _body: Any) -> dict[str, Any]:
     return {"items": []}
 
 
 @pytest.mark.parametrize(
-    ("looks", "check", "waited"),
+    ("readings", "check", "waited"),
     [
-        pytest.param([Look()], False, 0, id="all have one"),
-        pytest.param([NONE, NONE, Look()], False, 2, id="after two seconds"),
-        pytest.param([NONE] * 100, False, 60, id="never"),
-        pytest.param([Look(silent={"n1": "refused"})], False, 0, id="one is down"),
-        pytest.param([NONE], True, 0, id="a trial"),
+        pytest.param([Look()], False, 0, id="all kubelets have a certificate"),
+        pytest.param([NO_CERTIFICATE, NO_CERTIFICATE, Look()], False, 2, id="issued after two seconds"),
+        pytest.param([NO_CERTIFICATE] * 100, False, 60, id="never issued"),
+        pytest.param([Look(silent={"n1": "refused"})], False, 0, id="a kubelet is down"),
+        pytest.param([NO_CERTIFICATE], True, 0, id="check mode"),
     ],
 )
-def test_waiting(looks: list[Look], check: bool, waited: float) -> None:
-    time, following = Time(), iter(looks)
-    settled = serving.settle(nobody_asks, lambda: next(following), {}, 60, check=check, clock=time.clock)
+def test_wait_lasts_only_while_a_reachable_kubelet_lacks_a_certificate(
+    readings: list[Look], check: bool, waited: float
+) -> None:
+    time, following = FakeTime(), iter(readings)
+    settled = serving.settle(no_pending_csrs, lambda: next(following), {}, 60, check=check, clock=time.clock)
     assert time.passed == waited
-    assert settled.look == looks[min(len(looks) - 1, int(waited))]
+    assert settled.look == readings[min(len(readings) - 1, int(waited))]
 
 
 @pytest.mark.parametrize(
-    ("status", "place"),
+    ("status", "endpoint"),
     [
         ({}, None),
         ({"addresses": [{"type": "Hostname", "address": "n1"}]}, None),
@@ -66,5 +68,7 @@ def test_waiting(looks: list[Look], check: bool, waited: float) -> None:
         ({"addresses": [{"type": "InternalIP", "address": "10.0.1.11"}]}, ("10.0.1.11", 10250)),
     ],
 )
-def test_where_a_kubelet_is(status: dict[str, Any], place: tuple[str, int] | None) -> None:
-    assert serving.endpoint({"status": status}) == place
+def test_kubelet_endpoint_is_internal_ip_and_kubelet_port(
+    status: dict[str, Any], endpoint: tuple[str, int] | None
+) -> None:
+    assert serving.endpoint({"status": status}) == endpoint

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Which key signed a token, and who has one of a key that leaves."""
+"""Which key signed a service account token, and which pods and Secrets hold tokens of a retired key."""
 
 from __future__ import annotations
 
@@ -25,16 +25,16 @@ q9UU8I5mEovUf86QZ7kOBIjJwqnzD1omageEHWwHdBO6B+dFabmdT9POxg==
 
 
 def token(kid: str, subject: str = "system:serviceaccount:shop:default") -> str:
-    parts = [json.dumps(one).encode() for one in ({"alg": "ES256", "kid": kid}, {"sub": subject})]
+    parts = [json.dumps(item).encode() for item in ({"alg": "ES256", "kid": kid}, {"sub": subject})]
     return ".".join([*(base64.urlsafe_b64encode(part).rstrip(b"=").decode() for part in parts), "c2ln"])
 
 
-def test_a_key_is_called_by_the_hash_of_its_der_form() -> None:
+def test_key_id_is_the_hash_of_the_der_encoding() -> None:
     # openssl pkey -pubin -outform DER | openssl dgst -sha256 -binary | basenc --base64url
     assert tokens.identity(PUBLIC) == "pA8PLil03HaoLfb_4I7Q15lVx5560MINl66Pkkat4cE"
 
 
-def test_what_is_no_key_is_refused() -> None:
+def test_key_that_is_not_pem_is_refused() -> None:
     with pytest.raises(Failed, match="has to be PEM"):
         tokens.identity("none")
 
@@ -49,27 +49,27 @@ def test_what_is_no_key_is_refused() -> None:
         ("a certificate", ""),
     ],
 )
-def test_signer(text: str, signer: str) -> None:
+def test_signing_key_id_is_read_from_service_account_tokens_only(text: str, signer: str) -> None:
     assert tokens.signer(text) == signer
 
 
 def volume(root: Path, pod: str, text: str, age: float = 0) -> None:
-    place = root / pod / "volumes/kubernetes.io~projected/kube-api-access-x"
-    place.mkdir(parents=True, exist_ok=True)
-    (place / "token").write_text(text)
-    moment = (place / "token").stat().st_mtime - age
-    os.utime(place / "token", (moment, moment))
-    (place / "ca.crt").write_text("a certificate")
+    directory = root / pod / "volumes/kubernetes.io~projected/kube-api-access-x"
+    directory.mkdir(parents=True, exist_ok=True)
+    (directory / "token").write_text(text)
+    mtime = (directory / "token").stat().st_mtime - age
+    os.utime(directory / "token", (mtime, mtime))
+    (directory / "ca.crt").write_text("a certificate")
 
 
-def test_pods_that_have_a_token_of_a_key_that_leaves(tmp_path: Path) -> None:
+def test_pods_with_a_token_of_a_retired_key_are_listed(tmp_path: Path) -> None:
     volume(tmp_path, "one", token("old"))
     volume(tmp_path, "two", token("new"))
     assert tokens.held(["old"], tmp_path) == ["one"]
     assert tokens.held(["older"], tmp_path) == []
 
 
-def stopped() -> Clock:
+def fake_clock() -> Clock:
     moments = iter(range(1000))
     return Clock(lambda: float(next(moments)), lambda _: None)
 
@@ -82,17 +82,19 @@ def stopped() -> Clock:
         ("new", 500, ""),
     ],
 )
-def test_it_waits_until_new_tokens_have_been_read(tmp_path: Path, key: str, age: float, reason: str) -> None:
+def test_wait_fails_until_pods_have_had_time_to_read_new_tokens(
+    tmp_path: Path, key: str, age: float, reason: str
+) -> None:
     volume(tmp_path, "one", token(key), age)
     if reason:
         with pytest.raises(Failed, match=reason):
-            tokens.wait(["old"], 5, tmp_path, stopped())
+            tokens.wait(["old"], 5, tmp_path, fake_clock())
     else:
-        tokens.wait(["old"], 5, tmp_path, stopped())
+        tokens.wait(["old"], 5, tmp_path, fake_clock())
 
 
 class Api:
-    """Secrets, with a controller manager that makes a token where there is none."""
+    """A fake API with Secrets, and a controller manager that issues a token when a Secret has none."""
 
     def __init__(self, *keys: str) -> None:
         self.secrets = [
@@ -109,12 +111,12 @@ class Api:
     def request(self, _method: str, path: str, change: dict[str, Any], _type: str) -> None:
         assert change == {"data": {"token": None}}
         name = path.rpartition("/")[2]
-        for one in self.secrets:
-            if one["metadata"]["name"] == name:
-                one["data"]["token"] = self.encoded("new")
+        for item in self.secrets:
+            if item["metadata"]["name"] == name:
+                item["data"]["token"] = self.encoded("new")
 
 
-def test_tokens_in_secrets_are_made_anew_when_the_old_key_signed_them() -> None:
+def test_secret_tokens_signed_by_the_old_key_are_reissued() -> None:
     api: Any = Api("old", "new")
     assert tokens.reissue(api, ["old"], 5, check=True) == ["shop/secrets/old"]
     assert tokens.reissue(api, ["old"], 5, check=False) == ["shop/secrets/old"]

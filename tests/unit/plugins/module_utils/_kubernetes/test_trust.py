@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Whom a node trusts, and who signed what it shows, with real keys; a kubelet's part in it."""
+"""CA rotation on a node, with real keys: the CAs it trusts, the CA that signed its certificates, and the kubelet."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes impo
 from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.model import Policy, generate
 
 OLD, NEW = (generate(Policy(kind="ca")) for _ in range(2))
-OLD_CA, NEW_CA = (trust.signer(one) for one in (OLD, NEW))
+OLD_CA, NEW_CA = (trust.signer(ca) for ca in (OLD, NEW))
 CONFIG = """\
 apiVersion: v1
 clusters:
@@ -28,26 +28,26 @@ clusters:
 """
 
 
-def kubeconfig(authorities: str) -> str:
-    return CONFIG.format(data=base64.b64encode(authorities.encode()).decode())
+def kubeconfig(ca_bundle: str) -> str:
+    return CONFIG.format(data=base64.b64encode(ca_bundle.encode()).decode())
 
 
-def leaf(authority: str, file: Path) -> Path:
+def leaf(issuer: str, file: Path) -> Path:
     signer = file.with_suffix(".signer")
-    signer.write_text(authority)
+    signer.write_text(issuer)
     key = ["-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:P-256", "-nodes", "-keyout", "/dev/null"]
-    by = ["-x509", "-CA", str(signer), "-CAkey", str(signer), "-out", str(file)]
-    subprocess.run(["openssl", "req", "-subj", "/CN=x", *key, *by], check=True, capture_output=True)
+    signing_options = ["-x509", "-CA", str(signer), "-CAkey", str(signer), "-out", str(file)]
+    subprocess.run(["openssl", "req", "-subj", "/CN=x", *key, *signing_options], check=True, capture_output=True)
     return file
 
 
-def test_the_first_authority_signs() -> None:
+def test_first_ca_in_the_bundle_is_the_signer() -> None:
     assert trust.signer(NEW_CA + OLD_CA) == NEW_CA
     with pytest.raises(Failed, match="has to be PEM"):
         trust.signer("")
 
 
-def test_who_signed_a_certificate_is_told_whatever_else_is_trusted(tmp_path: Path) -> None:
+def test_certificate_is_verified_against_the_signing_ca_only(tmp_path: Path) -> None:
     file = leaf(OLD, tmp_path / "leaf.crt")
     assert trust.signed(file, OLD_CA + NEW_CA)
     assert not trust.signed(file, NEW_CA + OLD_CA)
@@ -56,36 +56,36 @@ def test_who_signed_a_certificate_is_told_whatever_else_is_trusted(tmp_path: Pat
 @pytest.mark.parametrize(
     ("before", "after", "same"),
     [
-        pytest.param(OLD_CA, OLD_CA + NEW_CA, False, id="one comes"),
-        pytest.param(OLD_CA + NEW_CA, NEW_CA + OLD_CA, True, id="they change places"),
-        pytest.param(NEW_CA, NEW_CA + OLD_CA, False, id="kubeadm left the first one only"),
-        pytest.param(NEW_CA + OLD_CA, NEW_CA, False, id="one leaves"),
+        pytest.param(OLD_CA, OLD_CA + NEW_CA, False, id="a CA is added"),
+        pytest.param(OLD_CA + NEW_CA, NEW_CA + OLD_CA, True, id="the CAs swap order"),
+        pytest.param(NEW_CA, NEW_CA + OLD_CA, False, id="kubeadm kept only the first CA"),
+        pytest.param(NEW_CA + OLD_CA, NEW_CA, False, id="a CA is removed"),
     ],
 )
-def test_a_kubeconfig_trusts_what_it_is_told(before: str, after: str, same: bool) -> None:
+def test_kubeconfig_is_rewritten_only_when_the_set_of_cas_changes(before: str, after: str, same: bool) -> None:
     text = trust.embedded(kubeconfig(before), after)
     assert text == kubeconfig(before if same else after)
 
 
-def test_files_that_are_not_there_stay_away_and_check_mode_writes_nothing(tmp_path: Path) -> None:
-    there, absent = tmp_path / "admin.conf", tmp_path / "super-admin.conf"
-    there.write_text(kubeconfig(OLD_CA))
-    assert trust.embed([there, absent], NEW_CA, check=True) == ["admin.conf"]
-    assert there.read_text() == kubeconfig(OLD_CA)
-    assert trust.embed([there, absent], NEW_CA) == ["admin.conf"]
-    assert there.read_text() == kubeconfig(NEW_CA)
-    assert there.stat().st_mode & 0o777 == 0o600
+def test_embed_skips_missing_files_and_writes_nothing_in_check_mode(tmp_path: Path) -> None:
+    present, absent = tmp_path / "admin.conf", tmp_path / "super-admin.conf"
+    present.write_text(kubeconfig(OLD_CA))
+    assert trust.embed([present, absent], NEW_CA, check=True) == ["admin.conf"]
+    assert present.read_text() == kubeconfig(OLD_CA)
+    assert trust.embed([present, absent], NEW_CA) == ["admin.conf"]
+    assert present.read_text() == kubeconfig(NEW_CA)
+    assert present.stat().st_mode & 0o777 == 0o600
     assert not absent.exists()
 
 
 class Kubelet:
-    """A kubelet's files, and what its restart makes of them."""
+    """A fake kubelet: its files, and the effect of a restart on them."""
 
     def __init__(self, root: Path, monkeypatch: pytest.MonkeyPatch) -> None:
         self.restarts = 0
         self.paths = {
             name: root / name for name in ("CA", "KUBELET", "BOOTSTRAP", "CLIENT", "SERVER")
-        }  # the names of the module's own
+        }  # named like the module's constants
         for name, path in self.paths.items():
             monkeypatch.setattr(trust, name, path)
         self.root, self.signs = root, OLD
@@ -115,12 +115,12 @@ def kubelet(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Kubelet:
     return Kubelet(tmp_path, monkeypatch)
 
 
-def test_a_kubelet_is_left_alone_when_nothing_is_new(kubelet: Kubelet) -> None:
+def test_kubelet_is_not_restarted_when_the_cas_are_unchanged(kubelet: Kubelet) -> None:
     assert trust.keep_kubelet(OLD_CA, 1, check=False) == []
     assert kubelet.restarts == 0
 
 
-def test_a_kubelet_trusts_both_then_has_new_certificates_then_forgets_the_old_one(kubelet: Kubelet) -> None:
+def test_kubelet_trusts_both_cas_then_renews_then_drops_the_old_ca(kubelet: Kubelet) -> None:
     both = OLD_CA + NEW_CA
     assert len(trust.keep_kubelet(both, 1, check=True)) == 2
     assert kubelet.paths["CA"].read_text() == OLD_CA
@@ -135,7 +135,7 @@ def test_a_kubelet_trusts_both_then_has_new_certificates_then_forgets_the_old_on
     assert kubelet.restarts == 3
 
 
-def test_a_renewal_that_was_cut_off_goes_on(kubelet: Kubelet) -> None:
+def test_interrupted_kubelet_certificate_renewal_resumes(kubelet: Kubelet) -> None:
     both = NEW_CA + OLD_CA
     kubelet.paths["CA"].write_text(both)
     kubelet.paths["KUBELET"].write_text(kubeconfig(both))

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Which version may come after which."""
+"""Allowed Kubernetes upgrade paths and version skew."""
 
 from __future__ import annotations
 
@@ -23,11 +23,11 @@ apiserver_requested_deprecated_apis{group="x",removed_release="1.40",resource="y
 @pytest.mark.parametrize(
     ("version", "numbers"), [("v1.36.3", (1, 36, 3)), ("3.6.8-0", (3, 6, 8)), ("v1.37.0-rc.1", (1, 37, 0))]
 )
-def test_parse(version: str, numbers: tuple[int, int, int]) -> None:
+def test_version_is_parsed_into_major_minor_and_patch(version: str, numbers: tuple[int, int, int]) -> None:
     assert parse(version) == numbers
 
 
-def test_what_is_no_version_is_named() -> None:
+def test_invalid_version_is_named_in_the_error() -> None:
     with pytest.raises(Failed, match=r"version 'latest' is none; such as v1\.36\.3 would be"):
         parse("latest")
 
@@ -50,18 +50,20 @@ def test_what_is_no_version_is_named() -> None:
         ({"a": "v1.36.3"}, {"n": "v1.37.0"}, "the kubelet of n has v1.37.0, and must not be newer than an API server"),
     ],
 )
-def test_judge(servers: dict[str, str], kubelets: dict[str, str], reason: str) -> None:
+def test_upgrade_is_checked_against_the_version_skew_policy(
+    servers: dict[str, str], kubelets: dict[str, str], reason: str
+) -> None:
     assert kube_version.judge("v1.36.3", Look(servers, kubelets)) == ([reason] if reason else [])
 
 
-def test_what_is_due_are_other_versions_and_nodes_that_were_left_drained() -> None:
-    look = Look({"a": "v1.36.3", "b": "v1.35.4"}, {"n": "v1.35.4", "m": "v1.36.3", "o": "v1.36.3"}, drained=["o"])
-    assert look.servers_due("v1.36.3") == ["b"]
-    assert look.nodes_due("v1.36.3") == ["n", "o"]
+def test_outdated_servers_and_outdated_or_drained_nodes_need_upgrade() -> None:
+    reading = Look({"a": "v1.36.3", "b": "v1.35.4"}, {"n": "v1.35.4", "m": "v1.36.3", "o": "v1.36.3"}, drained=["o"])
+    assert reading.servers_due("v1.36.3") == ["b"]
+    assert reading.nodes_due("v1.36.3") == ["n", "o"]
 
 
-def test_apis_that_are_gone_in_the_target() -> None:
-    look = Look({}, {}, removed=kube_version.removed_apis(METRICS))
-    assert look.removed == {"policy/v1beta1/budgets": "1.36", "x/v2/y": "1.40"}
-    assert kube_version.gone(look, "v1.36.3") == ["policy/v1beta1/budgets"]
-    assert kube_version.gone(look, "v1.35.4") == []
+def test_used_apis_removed_in_the_target_version_are_listed() -> None:
+    reading = Look({}, {}, removed=kube_version.removed_apis(METRICS))
+    assert reading.removed == {"policy/v1beta1/budgets": "1.36", "x/v2/y": "1.40"}
+    assert kube_version.gone(reading, "v1.36.3") == ["policy/v1beta1/budgets"]
+    assert kube_version.gone(reading, "v1.35.4") == []
