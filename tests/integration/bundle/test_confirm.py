@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""A change that could lock the controller out: confirmed over a fresh connection, or taken back by the host itself."""
+"""A change that could lock the controller out is confirmed over a new connection, or the host rolls it back."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ from .conftest import TREE, Host, Project
 RULES = f"{TREE}/rules.nft"
 STATE = "/var/lib/holdfast/bundles/test"
 TIMER = "holdfast-bundle-test.timer"
-# A table of its own, before the firewall's; loading it twice gives the same.
+# A separate table that is evaluated before the firewall's. Loading it is idempotent.
 TABLE = """table inet holdfast_test
 delete table inet holdfast_test
 table inet holdfast_test {{
@@ -26,20 +26,20 @@ table inet holdfast_test {{
   }}
 }}
 """
-NEW_ONLY = "tcp dport 22 ct state new drop"
-OTHER = "tcp dport 9 drop"
-EVERYTHING = "tcp dport 22 drop"
-WITHIN = 30
-SOON = 5  # where the change is meant to be taken back
+DROP_NEW_SSH = "tcp dport 22 ct state new drop"
+DROP_OTHER_PORT = "tcp dport 9 drop"
+DROP_ALL_SSH = "tcp dport 22 drop"
+CONFIRM_TIMEOUT = 30
+SHORT_CONFIRM_TIMEOUT = 5  # for tests that expect a rollback
 
 
 def apply(project: Project, rule: str, *arguments: str, **options: object):
     project.file(f"files{RULES}", TABLE.format(rule=rule))
-    settings = {"confirm_within": WITHIN, "activate": [["nft", "-f", RULES]], **options}
+    settings = {"confirm_within": CONFIRM_TIMEOUT, "activate": [["nft", "-f", RULES]], **options}
     return project.play("--timeout", "3", *arguments, **settings)
 
 
-def no_trace(host: Host) -> None:
+def assert_no_pending_rollback(host: Host) -> None:
     assert host.run(
         f"systemctl is-active {TIMER}; ls /etc/systemd/system | grep holdfast-bundle-test; true"
     ).split() == ["inactive"]
@@ -47,7 +47,7 @@ def no_trace(host: Host) -> None:
     assert not {"journal.json", "watch"} & set(state)
 
 
-def test_confirmed(project: Project, host: Host) -> None:
+def test_confirmed_change_is_kept_and_rerun_starts_no_timer(project: Project, host: Host) -> None:
     checked = apply(project, "accept", "--check")
     run = apply(project, "accept")
     assert run.code == 0, run.output
@@ -55,7 +55,7 @@ def test_confirmed(project: Project, host: Host) -> None:
     assert run.result["generation"] == 1
     assert run.result["round_trips"] == 2
     assert "accept" in host.run("nft list table inet holdfast_test")
-    no_trace(host)
+    assert_no_pending_rollback(host)
     started = f"journalctl -q -u {TIMER} | grep -c Started"
     before = host.run(started)
     again = apply(project, "accept")
@@ -63,42 +63,42 @@ def test_confirmed(project: Project, host: Host) -> None:
     assert host.run(started) == before
 
 
-def test_new_connections_are_cut(project: Project, host: Host) -> None:
-    """The old connection lives on, as it does behind most firewalls: only a fresh one tells."""
+def test_change_that_blocks_new_ssh_connections_is_rolled_back(project: Project, host: Host) -> None:
+    """The existing connection survives, as with most firewalls. Only a new connection reveals the lockout."""
     assert apply(project, "accept").code == 0
     before = host.snapshot()
-    run = apply(project, NEW_ONLY, confirm_within=SOON)
+    run = apply(project, DROP_NEW_SSH, confirm_within=SHORT_CONFIRM_TIMEOUT)
     assert run.code != 0
     assert run.result["rolled_back"] is True
     assert run.result["changed"] is False
     assert "the host took the change back: nobody confirmed it in time" in run.result["msg"]
     assert host.snapshot() == before
-    assert NEW_ONLY not in host.run("nft list table inet holdfast_test")
-    no_trace(host)
+    assert DROP_NEW_SSH not in host.run("nft list table inet holdfast_test")
+    assert_no_pending_rollback(host)
 
 
-def test_everything_is_cut(project: Project, host: Host) -> None:
-    """Not even the answer of the first call comes through."""
+def test_change_that_blocks_all_ssh_traffic_is_rolled_back(project: Project, host: Host) -> None:
+    """Even the response to the first call is dropped."""
     assert apply(project, "accept").code == 0
     before = host.snapshot()
-    run = apply(project, EVERYTHING, confirm_within=SOON)
+    run = apply(project, DROP_ALL_SSH, confirm_within=SHORT_CONFIRM_TIMEOUT)
     assert run.code != 0
     assert run.result["rolled_back"] is True
     assert host.snapshot() == before
-    no_trace(host)
+    assert_no_pending_rollback(host)
 
 
-def test_a_first_generation_is_taken_back_too(project: Project, host: Host) -> None:
-    """There is no old file to activate: the command fails, and the files are gone all the same."""
+def test_unconfirmed_first_generation_is_rolled_back(project: Project, host: Host) -> None:
+    """There is no previous file to activate. The rollback still removes the new files."""
     host.run("nft add table inet holdfast_test")
     rule_off = [["sh", "-c", f"if test -e {RULES}; then nft -f {RULES}; else nft flush table inet holdfast_test; fi"]]
-    run = apply(project, NEW_ONLY, activate=rule_off, confirm_within=SOON)
+    run = apply(project, DROP_NEW_SSH, activate=rule_off, confirm_within=SHORT_CONFIRM_TIMEOUT)
     assert run.result["rolled_back"] is True
     assert host.snapshot() == {}
-    no_trace(host)
+    assert_no_pending_rollback(host)
 
 
-def test_a_command_that_fails_takes_back_at_once(project: Project, host: Host) -> None:
+def test_failed_activate_command_rolls_back_immediately(project: Project, host: Host) -> None:
     assert apply(project, "accept").code == 0
     before = host.snapshot()
     run = apply(project, "no such statement")
@@ -106,15 +106,15 @@ def test_a_command_that_fails_takes_back_at_once(project: Project, host: Host) -
     assert f"`nft -f {RULES}` exited with 1" in run.result["msg"]
     assert "byte for byte" in run.result["msg"]
     assert host.snapshot() == before
-    no_trace(host)
+    assert_no_pending_rollback(host)
 
 
-def test_the_controller_dies(project: Project, host: Host) -> None:
-    """Nobody asks any more; the host's timer goes by itself, and puts the old rules into use again."""
+def test_host_timer_rolls_back_when_the_controller_dies(project: Project, host: Host) -> None:
+    """The controller makes no further call. The host's timer fires and reactivates the previous rules."""
     assert apply(project, "accept").code == 0
-    answer = host.driver("call", unconfirmed(OTHER))
-    assert answer["confirm"]["seconds"] == 5
-    assert OTHER in host.run("nft list table inet holdfast_test")
+    response = host.driver("call", unconfirmed(DROP_OTHER_PORT))
+    assert response["confirm"]["seconds"] == 5
+    assert DROP_OTHER_PORT in host.run("nft list table inet holdfast_test")
     assert host.run(f"systemctl is-active {TIMER}").strip() == "active"
     eventually(lambda: "accept" in host.run("nft list table inet holdfast_test"), 40, "the old rules are back")
     eventually(lambda: "journal.json" not in host.run(f"ls {STATE}"), 40, "the rollback is over")
@@ -122,33 +122,33 @@ def test_the_controller_dies(project: Project, host: Host) -> None:
     late = host.driver("call", {"request": {"op": "confirm", "name": "test", "txid": "t1"}})
     assert late["rolled_back"] is True
     assert "nobody confirmed it in time" in late["refused"]
-    no_trace(host)
+    assert_no_pending_rollback(host)
 
 
-def test_the_next_run_does_not_wait_for_the_timer(project: Project, host: Host) -> None:
+def test_next_run_rolls_back_without_waiting_for_the_timer(project: Project, host: Host) -> None:
     assert apply(project, "accept").code == 0
-    host.driver("call", unconfirmed(OTHER, seconds=600))
+    host.driver("call", unconfirmed(DROP_OTHER_PORT, seconds=600))
     run = apply(project, "accept")
     assert run.code == 0
     assert run.result["recovered"] == "rolled back"
     assert run.result["changed"] is False
     assert "accept" in host.run("nft list table inet holdfast_test")
-    no_trace(host)
+    assert_no_pending_rollback(host)
 
 
-def test_survives_a_reboot(project: Project, host: Host) -> None:
-    """The host goes down while nobody has confirmed: the timer starts with it again."""
+def test_rollback_timer_survives_a_reboot(project: Project, host: Host) -> None:
+    """The host reboots before the change is confirmed. The timer starts again at boot."""
     assert apply(project, "accept").code == 0
-    host.driver("call", unconfirmed(OTHER))
+    host.driver("call", unconfirmed(DROP_OTHER_PORT))
     host.reboot()
     eventually(lambda: "journal.json" not in host.run(f"ls {STATE}"), 40, "the rollback is over")
     assert "accept" in host.read(RULES)
     eventually(lambda: "inactive" in host.run(f"systemctl is-active {TIMER}", check=False), 40, "the timer has ended")
-    no_trace(host)
+    assert_no_pending_rollback(host)
 
 
 def unconfirmed(rule: str, seconds: int = 5) -> dict:
-    """What the action would send, had it not died before it could confirm."""
+    """Return the request of an action plugin that dies before it confirms the change."""
     data = TABLE.format(rule=rule).encode()
     digest = hashlib.sha256(data).hexdigest()
     want = {"owner": "root", "group": "root", "mode": 0o644, "unit": None, "effect": "none"}

@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""The transaction on a real host: what is applied, refused, removed, brought back; check mode is compared always."""
+"""Bundle transactions on a real host: apply, refuse, remove and roll back, compared with check mode by default."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ def changes(result: dict) -> dict[str, str]:
     return {entry["path"]: entry["change"] for entry in result["paths"]}
 
 
-def no_leftovers(host: Host) -> None:
+def assert_no_leftovers(host: Host) -> None:
     assert host.run(f"find {TREE} -name '.holdfast*'; ls -A /var/lib/holdfast/bundles/test").split() in (
         ["current", "generations", "objects"],
         ["current", "generations", "objects", "pending.json"],
@@ -40,10 +40,10 @@ def test_applies_and_is_idempotent(bundle: Bundle, host: Host) -> None:
     assert not again["changed"]
     assert again["generation"] == 1
     assert host.run("stat -c %a /var/lib/holdfast/bundles /var/lib/holdfast/bundles/test").split() == ["700", "700"]
-    no_leftovers(host)
+    assert_no_leftovers(host)
 
 
-def test_removes_what_is_not_declared_any_more(bundle: Bundle, host: Host) -> None:
+def test_undeclared_files_and_empty_directories_are_removed(bundle: Bundle, host: Host) -> None:
     bundle.apply({A: "a", f"{TREE}/made/x": "x", f"{TREE}/shared/y": "y"}, directories={f"{TREE}/declared": {}})
     host.write(f"{TREE}/shared/of-others", "stays")
     result = bundle.apply({A: "a"})
@@ -55,8 +55,8 @@ def test_removes_what_is_not_declared_any_more(bundle: Bundle, host: Host) -> No
     assert changes(bundle.apply({})) == {A: "removed"}
 
 
-def test_judges_the_whole_set(bundle: Bundle, host: Host) -> None:
-    """A main file and what it includes are validated together, at their final paths, before anything is changed."""
+def test_validator_sees_the_complete_new_file_set(bundle: Bundle, host: Host) -> None:
+    """A main file and its includes are validated together, at their final paths, before anything is changed."""
     main, part = f"{TREE}/main.conf", f"{TREE}/part.d/x.nft"
     nft = [["nft", "-c", "-f", main]]
     include = f'include "{TREE}/part.d/*.nft"\n'
@@ -68,21 +68,21 @@ def test_judges_the_whole_set(bundle: Bundle, host: Host) -> None:
     assert f"`nft -c -f {main}` exited with 1" in refused["refused"]
     assert part in refused["refused"]
     assert not bundle.apply(good, validate=nft)["changed"]
-    # removed files are gone, and new directories there, in what the validator sees
+    # The validator sees the new directories and does not see the removed files.
     seen = [["sh", "-c", f"test ! -e {part} && test -f {TREE}/new/y && test $(stat -c %a {TREE}/new/y) = 600"]]
     assert bundle.apply({main: "\n", f"{TREE}/new/y": {"content": "y", "mode": 0o600}}, validate=seen)["changed"]
-    no_leftovers(host)
+    assert_no_leftovers(host)
 
 
-def test_all_failing_validators_are_named(bundle: Bundle) -> None:
+def test_all_failing_validators_are_reported(bundle: Bundle) -> None:
     result = bundle.apply({A: "a"}, validate=[["sh", "-c", "echo one; exit 3"], ["true"], ["false"]])
     assert [failure["argv"][0] for failure in result["validation"]] == ["sh", "false"]
     assert "exited with 3:\none" in result["refused"]
 
 
-def test_a_missing_validator_passes_in_check_mode_only(bundle: Bundle) -> None:
-    asked = {"validate": [["no-such-program", A]]}
-    real = bundle.apply({A: "a"}, check_first=False, **asked)
+def test_missing_validator_is_refused_in_a_real_run(bundle: Bundle) -> None:
+    options = {"validate": [["no-such-program", A]]}
+    real = bundle.apply({A: "a"}, check_first=False, **options)
     assert "`no-such-program" in real["refused"]
     assert "is not installed" in real["refused"]
 
@@ -93,7 +93,7 @@ def test_a_missing_validator_behind_a_shell_passes_in_check_mode_only(bundle: Bu
     assert "is not installed" in bundle.apply({A: "a"}, validate=validate, check_first=False)["refused"]
 
 
-def test_a_validator_can_look_at_mounts_inside(bundle: Bundle, host: Host) -> None:
+def test_validator_sees_nested_mounts(bundle: Bundle, host: Host) -> None:
     host.run(f"mkdir {TREE}/mounted && mount -t tmpfs none {TREE}/mounted && echo seen > {TREE}/mounted/x")
     result = bundle.apply(
         {A: "a", f"{TREE}/mounted/y": "y"},
@@ -103,16 +103,16 @@ def test_a_validator_can_look_at_mounts_inside(bundle: Bundle, host: Host) -> No
     assert host.run(f"grep -c {TREE}/mounted /proc/mounts").strip() == "1"
 
 
-def test_what_a_validator_writes_beside_any_file_of_the_bundle_is_thrown_away(bundle: Bundle, host: Host) -> None:
-    """Beside one that stays as it is, too."""
-    stays = f"{TREE}/other/stays"
-    bundle.apply({A: "a", stays: "s"})
+def test_validator_writes_next_to_bundle_files_are_discarded(bundle: Bundle, host: Host) -> None:
+    """This also applies next to a file that does not change."""
+    unchanged_file = f"{TREE}/other/stays"
+    bundle.apply({A: "a", unchanged_file: "s"})
     writes = [["sh", "-c", f"echo tried > {TREE}/other/written && test -f {TREE}/other/written"]]
-    assert bundle.apply({A: "b", stays: "s"}, validate=writes)["changed"]
+    assert bundle.apply({A: "b", unchanged_file: "s"}, validate=writes)["changed"]
     assert host.run(f"ls {TREE}/other").split() == ["stays"]
 
 
-def test_validates_beneath_the_root_directory(bundle: Bundle, host: Host) -> None:
+def test_validates_files_in_a_new_top_level_directory(bundle: Bundle, host: Host) -> None:
     try:
         result = bundle.apply(
             {"/holdfast-test-root/x": "x", A: "a"},
@@ -126,14 +126,14 @@ def test_validates_beneath_the_root_directory(bundle: Bundle, host: Host) -> Non
 
 
 def test_validates_without_overlay(bundle: Bundle, host: Host) -> None:
-    """Where the kernel refuses an overlay (here: on two others), the directory is copied instead."""
+    """If the kernel refuses an overlay (here: stacked on two others), the directory is copied instead."""
     host.run(
         f"mkdir {TREE}/lower {TREE}/up {TREE}/o && mount -t tmpfs none {TREE}/up && mkdir {TREE}/up/u {TREE}/up/w &&"
         f"mount -t overlay -o lowerdir={TREE}/lower,upperdir={TREE}/up/u,workdir={TREE}/up/w none {TREE}/o &&"
         f"echo there > {TREE}/o/old && chown daemon {TREE}/o/old"
     )
-    overlay_on_it = f"mount -t overlay -o lowerdir={TREE}/o,upperdir={TREE}/up/u,workdir={TREE}/up/w none /mnt"
-    assert "wrong fs type" in host.run(f"{overlay_on_it} 2>&1", check=False), "the kernel would take an overlay here"
+    mount_overlay = f"mount -t overlay -o lowerdir={TREE}/o,upperdir={TREE}/up/u,workdir={TREE}/up/w none /mnt"
+    assert "wrong fs type" in host.run(f"{mount_overlay} 2>&1", check=False), "the kernel must refuse an overlay here"
     x = f"{TREE}/o/x"
     checks = [["grep", "-q", "there", f"{TREE}/o/old"], ["sh", "-c", f"test $(stat -c %U {TREE}/o/old) = daemon"]]
     assert bundle.apply({x: "x"}, validate=[*checks, ["test", "-f", x]])["changed"]
@@ -141,16 +141,16 @@ def test_validates_without_overlay(bundle: Bundle, host: Host) -> None:
     host.run(f"umount {TREE}/o")
 
 
-def test_generations(bundle: Bundle, host: Host) -> None:
+def test_old_generations_are_pruned_and_kept_ones_can_be_restored(bundle: Bundle, host: Host) -> None:
     unit = {"unit": "x.service", "effect": "reload"}
     for text in ("one", "two", "three"):
         bundle.apply({A: {"content": text, **unit}, f"{TREE}/{text}": text}, keep=2)
     host.run("rm /var/lib/holdfast/bundles/test/pending.json")
     assert host.run("ls /var/lib/holdfast/bundles/test/generations").split() == ["2.json", "3.json"]
     assert len(host.run("ls -A /var/lib/holdfast/bundles/test/objects").split()) == 2
-    back = bundle.roll_back()
-    assert (back["generation"], back["effects"]) == (2, {"x.service": "reload"})
-    assert changes(back) == {A: "content", f"{TREE}/two": "created", f"{TREE}/three": "removed"}
+    rollback = bundle.roll_back()
+    assert (rollback["generation"], rollback["effects"]) == (2, {"x.service": "reload"})
+    assert changes(rollback) == {A: "content", f"{TREE}/two": "created", f"{TREE}/three": "removed"}
     assert host.read(A) == "two"
     assert "has no generation before 2" in bundle.roll_back()["refused"]
     assert "generation 1 of bundle test is not kept; there are: 2, 3" in bundle.roll_back(1)["refused"]
@@ -159,7 +159,7 @@ def test_generations(bundle: Bundle, host: Host) -> None:
     assert bundle.apply({A: "four"}, keep=2)["generation"] == 4
 
 
-def test_what_others_had_comes_back(bundle: Bundle, host: Host) -> None:
+def test_rollback_to_generation_zero_restores_preexisting_files(bundle: Bundle, host: Host) -> None:
     host.write(A, "theirs")
     host.run(f"chown daemon {A}; chmod 600 {A}")
     before = host.snapshot()
@@ -174,7 +174,7 @@ def test_what_others_had_comes_back(bundle: Bundle, host: Host) -> None:
     assert host.read(A) == "theirs, newer"
 
 
-def test_a_damaged_store_is_not_brought_back(bundle: Bundle, host: Host) -> None:
+def test_rollback_to_a_corrupt_generation_is_refused(bundle: Bundle, host: Host) -> None:
     bundle.apply({A: "one"})
     bundle.apply({A: "two"})
     host.run("for f in /var/lib/holdfast/bundles/test/objects/*; do if grep -q one $f; then printf bad > $f; fi; done")
@@ -182,7 +182,7 @@ def test_a_damaged_store_is_not_brought_back(bundle: Bundle, host: Host) -> None
     assert host.read(A) == "two"
 
 
-def test_a_link_in_the_way_is_replaced(bundle: Bundle, host: Host) -> None:
+def test_symlink_at_a_file_path_is_replaced_not_followed(bundle: Bundle, host: Host) -> None:
     host.write(f"{TREE}/elsewhere", "untouched")
     host.run(f"ln -s elsewhere {A}")
     assert changes(bundle.apply({A: "file now"})) == {A: "content"}
@@ -190,14 +190,14 @@ def test_a_link_in_the_way_is_replaced(bundle: Bundle, host: Host) -> None:
     assert host.snapshot()[A][0] == "-rw-r--r--"
 
 
-def test_parents_may_be_links(bundle: Bundle, host: Host) -> None:
+def test_parent_directory_may_be_a_symlink(bundle: Bundle, host: Host) -> None:
     host.run(f"mkdir {TREE}/real && ln -s real {TREE}/link")
     assert bundle.apply({f"{TREE}/link/x": "x"}, validate=[["test", "-f", f"{TREE}/real/x"]])["changed"]
     assert host.read(f"{TREE}/real/x") == "x"
 
 
 @pytest.mark.parametrize(
-    ("there", "reason"),
+    ("setup_command", "reason"),
     [
         (f"mkdir {A}", f"{A} is a directory; the bundle wants a file there"),
         (f"mkfifo {A}", f"{A} is a special file; the bundle wants a file there"),
@@ -209,13 +209,15 @@ def test_parents_may_be_links(bundle: Bundle, host: Host) -> None:
         ),
     ],
 )
-def test_refuses_what_is_in_the_way(bundle: Bundle, host: Host, there: str, reason: str) -> None:
-    host.run(there)
+def test_path_with_a_conflicting_file_type_is_refused(
+    bundle: Bundle, host: Host, setup_command: str, reason: str
+) -> None:
+    host.run(setup_command)
     result = bundle.apply({A: "a", B: "b", f"{TREE}/dir/x": "x"}, directories={f"{TREE}/d": {}})
     assert reason in result["refused"]
 
 
-def test_changes_by_hand(bundle: Bundle, host: Host) -> None:
+def test_drift_is_refused_undone_or_adopted(bundle: Bundle, host: Host) -> None:
     files = {A: {"content": "a", "unit": "x.service", "effect": "restart"}, B: "b"}
     bundle.apply(files)
     host.run("rm /var/lib/holdfast/bundles/test/pending.json")
@@ -232,7 +234,7 @@ def test_changes_by_hand(bundle: Bundle, host: Host) -> None:
     assert host.snapshot()[B][:3] == ["-rw-r--r--", 0, 0]
     host.run(f"rm {A}")
     assert changes(bundle.apply(files)) == {A: "created"}
-    # an edit that the role has meanwhile as well is in nobody's way
+    # A manual edit that matches the role's new content is not a conflict.
     host.run(f"printf new > {A}")
     adopted = bundle.apply({**files, A: "new"}, on_drift="refuse")
     assert (adopted["changed"], adopted["generation"]) == (False, 2)
@@ -246,11 +248,11 @@ def test_two_bundles_cannot_own_one_path(bundle: Bundle, host: Host) -> None:
     assert other.apply({B: "b"}, directories={f"{TREE}/d": {"mode": 0o750}})["changed"]
 
 
-def test_unknown_accounts(bundle: Bundle, host: Host) -> None:
+def test_unknown_owner_is_refused_except_in_check_mode(bundle: Bundle, host: Host) -> None:
     files = {A: {"content": "a", "owner": "nosuchuser"}}
     refused = bundle.apply(files, check_first=False)
     assert f"{A}: owner nosuchuser does not exist on the host" in refused["refused"]
-    # check mode alone lets it pass: the account may come with a package that is not installed yet
+    # Only check mode accepts it: a package that is not installed yet may create the account.
     checked = host.driver(
         "call",
         {
@@ -269,18 +271,20 @@ def test_unknown_accounts(bundle: Bundle, host: Host) -> None:
     assert changes(checked) == {A: "created"}
 
 
-def test_effects_are_kept_until_they_are_carried_out(bundle: Bundle) -> None:
-    one = {"unit": "one.service", "effect": "reload"}
-    first = bundle.apply({A: {"content": "1", **one}, B: {"content": "1", "unit": "two.service", "effect": "restart"}})
+def test_effects_stay_pending_until_they_are_applied(bundle: Bundle) -> None:
+    reload_settings = {"unit": "one.service", "effect": "reload"}
+    first = bundle.apply(
+        {A: {"content": "1", **reload_settings}, B: {"content": "1", "unit": "two.service", "effect": "restart"}}
+    )
     assert first["effects"] == {"one.service": "reload", "two.service": "restart"}
     assert first["effect"] == "restart"
-    second = bundle.apply({A: {"content": "1", **one}})  # nothing was restarted in between
+    second = bundle.apply({A: {"content": "1", **reload_settings}})  # nothing was restarted in between
     assert second["effects"] == {"one.service": "reload", "two.service": "restart"}
-    third = bundle.apply({A: {"content": "1", **one}})
+    third = bundle.apply({A: {"content": "1", **reload_settings}})
     assert (third["changed"], third["effects"]) == (False, second["effects"])
 
 
-def test_a_second_run_at_once_is_told_who_is_at_work(bundle: Bundle, host: Host) -> None:
+def test_concurrent_run_is_refused_and_names_the_lock_holder(bundle: Bundle, host: Host) -> None:
     bundle.apply({A: "a"})
     lock = "/var/lib/holdfast/bundles/lock"
     host.run(f"exec 9< {lock}; flock 9; sleep 99 > /dev/null 2>&1 &")
@@ -299,15 +303,15 @@ def test_a_full_disk_changes_nothing(bundle: Bundle, host: Host) -> None:
     assert f"{small}: No space left on device" in result["refused"]
     assert "byte for byte" in result["refused"]
     assert host.snapshot() == before
-    no_leftovers(host)
+    assert_no_leftovers(host)
     assert bundle.apply({A: "b", small: "y" * 100_000})["changed"]
 
 
-def test_a_full_disk_under_the_state_changes_nothing(bundle: Bundle, host: Host) -> None:
+def test_full_disk_under_the_state_directory_changes_nothing(bundle: Bundle, host: Host) -> None:
     bundle.apply({A: "a"})
     state = "/var/lib/holdfast/bundles/test"
-    kept = "/var/lib/holdfast/kept"
-    host.run(f"mv {state} {kept}; mkdir {state}; mount -t tmpfs -o size=64k none {state}; cp -a {kept}/. {state}")
+    saved = "/var/lib/holdfast/kept"
+    host.run(f"mv {state} {saved}; mkdir {state}; mount -t tmpfs -o size=64k none {state}; cp -a {saved}/. {state}")
     try:
         before = host.snapshot()
         refused = bundle.apply({A: "b" * 100_000}, check_first=False)["refused"]
@@ -315,7 +319,7 @@ def test_a_full_disk_under_the_state_changes_nothing(bundle: Bundle, host: Host)
         assert host.snapshot() == before
         assert not bundle.apply({A: "a"})["changed"]
     finally:
-        host.run(f"umount {state}; rm -r {state}; mv {kept} {state}")
+        host.run(f"umount {state}; rm -r {state}; mv {saved} {state}")
 
 
 def test_a_read_only_target_changes_nothing(bundle: Bundle, host: Host) -> None:
@@ -325,11 +329,11 @@ def test_a_read_only_target_changes_nothing(bundle: Bundle, host: Host) -> None:
     result = bundle.apply({A: "b", f"{TREE}/ro/x": "x"}, check_first=False)
     assert f"{TREE}/ro/x: Read-only file system" in result["refused"]
     assert host.snapshot() == before
-    no_leftovers(host)
+    assert_no_leftovers(host)
 
 
-def test_a_target_that_cannot_be_renamed_over_is_undone(bundle: Bundle, host: Host) -> None:
-    """A file that is a mount point only fails in the middle of the swap."""
+def test_failed_rename_rolls_back_the_transaction(bundle: Bundle, host: Host) -> None:
+    """A file that is a mount point does not fail until the middle of the swap."""
     bundle.apply({A: "a", B: "b"})
     host.run(f"touch {TREE}/z; mount --bind {TREE}/z {TREE}/z")
     before = host.snapshot()
@@ -337,38 +341,38 @@ def test_a_target_that_cannot_be_renamed_over_is_undone(bundle: Bundle, host: Ho
     assert f"{TREE}/z: " in result["refused"]
     assert "byte for byte" in result["refused"]
     assert host.snapshot() == before
-    no_leftovers(host)
+    assert_no_leftovers(host)
 
 
 # -- killed ------------------------------------------------------------------------------------------------------------
-def test_killed_at_every_step(host: Host) -> None:
-    """SIGKILL at each step of a transaction, then of its recovery: the old generation byte for byte, or the new one."""
+def test_sigkill_at_any_step_leaves_the_old_or_new_generation(host: Host) -> None:
+    """SIGKILL at each step of a transaction, then of its recovery, leaves exactly the old or the new generation."""
     report = host.driver("kill_everywhere", {"tree": "/dev/shm/tree", "root": "/dev/shm/state"})
     assert report["wrong"] == []
     assert len(report["steps"]) > 25
     assert report["recoveries"] > 10
 
 
-def test_killed_while_it_waits_for_confirmation(host: Host) -> None:
+def test_sigkill_while_awaiting_confirmation_is_recovered(host: Host) -> None:
     report = host.driver("kill_confirmation", {"tree": "/dev/shm/tree", "root": "/dev/shm/state"})
     assert report["wrong"] == []
     assert {"arm the timer", "confirming begins", "activate true"} <= set(report["steps"])
     assert 0 < report["news"] < len(report["confirmation"])
 
 
-def test_killed_on_the_way_back(host: Host) -> None:
+def test_sigkill_during_rollback_is_recovered(host: Host) -> None:
     report = host.driver("kill_roll_back", {"tree": "/dev/shm/tree", "root": "/dev/shm/state"})
     assert report["wrong"] == []
     assert len(report["steps"]) > 15
 
 
-def test_confirmation_and_timer_at_the_same_moment(host: Host) -> None:
+def test_race_between_confirmation_and_timer_has_one_winner(host: Host) -> None:
     report = host.driver("race", {"tree": "/dev/shm/tree", "root": "/dev/shm/state", "rounds": 40})
     assert report["wrong"] == []
     assert report["confirmed"] + report["taken_back"] == 40
 
 
-def test_a_polite_end_undoes_at_once(bundle: Bundle, host: Host) -> None:
+def test_sigterm_aborts_the_transaction_without_changes(bundle: Bundle, host: Host) -> None:
     bundle.apply({A: "a"})
     before = host.snapshot()
     host.once_asleep(20, f"pkill -TERM -f '^python3 {ENGINE_PATTERN}'")

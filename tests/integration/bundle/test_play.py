@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""The whole way: a role's tree, ansible-playbook, SSH as an unprivileged user, the host."""
+"""End to end: a role's file tree, ansible-playbook, SSH as an unprivileged user, and the host."""
 
 from __future__ import annotations
 
@@ -57,13 +57,13 @@ def test_renders_and_applies(project: Project, host: Host) -> None:
         "\0\x01",
     )
     assert host.run(f"ls {TREE}/left-out", check=False) == ""
-    # one change, one file: the others stay the very same
+    # A second run changes nothing.
     again = project.play(variables={"word": "hi"}, **options)
     assert (again.code, again.result["changed"]) == (0, False)
 
 
 @pytest.mark.parametrize("line", ["{{ nope.value }}", "{% if %}", "{{ 'x' | no_such_filter }}"])
-def test_a_broken_template_reaches_no_host(project: Project, host: Host, line: str) -> None:
+def test_broken_template_fails_before_anything_is_sent(project: Project, host: Host, line: str) -> None:
     project.file(f"templates{TREE}/good", "fine\n")
     project.file(f"templates{TREE}/broken.j2", f"one\n{line}\n")
     run = project.play()
@@ -73,20 +73,20 @@ def test_a_broken_template_reaches_no_host(project: Project, host: Host, line: s
     assert host.snapshot() == {}
 
 
-def test_wrong_settings_are_named(project: Project) -> None:
+def test_mistyped_file_path_gets_a_suggestion(project: Project) -> None:
     project.file(f"templates{TREE}/good", "fine\n")
     run = project.play(files={f"{TREE}/god": {"mode": "0600"}})
     assert f"did you mean {TREE}/good?" in run.result["msg"]
 
 
 def other_pythons() -> list[str]:
-    """Versions of Python on this machine besides the one that runs this; each has another ansible-core."""
+    """Return the other Python versions on this machine. Each uses a different ansible-core version."""
     listed = subprocess.run([VENV, "pythons"], check=True, capture_output=True, text=True).stdout.split()
     return [version for version in listed if version != f"{sys.version_info.major}.{sys.version_info.minor}"]
 
 
-def test_same_bytes_from_every_core(project: Project, host: Host) -> None:
-    """What one ansible-core has applied, another finds unchanged."""
+def test_every_ansible_core_version_renders_the_same_bytes(project: Project, host: Host) -> None:
+    """Files applied by one ansible-core version are unchanged for the other versions."""
     cores = []
     for version in other_pythons():
         directory = CHECKOUT / ".cache" / "venvs" / version
@@ -106,8 +106,8 @@ def test_same_bytes_from_every_core(project: Project, host: Host) -> None:
         assert (run.code, run.result.get("changed")) == (0, False), f"{core}: {run.output}"
 
 
-def test_secrets_show_nowhere(project: Project, host: Host) -> None:
-    """Neither in the diff, nor in the most talkative output, nor in what a validator prints, nor on the host."""
+def test_secrets_do_not_leak_into_output_or_logs(project: Project, host: Host) -> None:
+    """Covers the diff, the most verbose output, validator output, and the host's logs and temporary files."""
     project.file(f"templates{TREE}/secret.conf.j2", "user = app\npassword = {{ password }}\n")
     options = {
         "files": {f"{TREE}/secret.conf": {"mode": "0640"}, f"{TREE}/inline": {"content": SECRET, "mode": "0600"}},
@@ -124,13 +124,13 @@ def test_secrets_show_nowhere(project: Project, host: Host) -> None:
     assert run.code != 0
     assert "bad line: ********" in run.result["msg"]
     assert SECRET not in run.output
-    # the pattern comes over stdin: sudo logs its command line
+    # Pass the pattern on stdin, because sudo logs its command line.
     logged = host.run("cat > /dev/shm/p; journalctl --no-pager -q | grep -c -f /dev/shm/p; true", SECRET.encode())
     assert logged.split() == ["0"]
     assert host.run("grep -rlf /dev/shm/p /tmp /var/tmp /var/log /run /home; rm /dev/shm/p") == ""
 
 
-def test_five_hundred_files(project: Project, host: Host) -> None:
+def test_five_hundred_files_apply_within_a_minute(project: Project, host: Host) -> None:
     for number in range(500):
         text = f"# {number}\n" + "".join(f"key_{line} = {{{{ value }}}}\n" for line in range(20))
         project.file(f"templates{TREE}/d{number % 10}/f{number}.conf.j2", text)
@@ -168,8 +168,8 @@ def test_large_and_binary_files_are_sent_once(project: Project, host: Host) -> N
     assert host.run("ls /home/deploy/.ansible/tmp /tmp | grep -c ansible-tmp; true").strip() == "0"
 
 
-def test_more_than_fits_in_one_call(project: Project, host: Host) -> None:
-    """A set too large for one call, of which the host lacks little: that little goes along with the second."""
+def test_small_change_to_a_large_bundle_takes_two_round_trips(project: Project, host: Host) -> None:
+    """The bundle is too large for one call, but the host lacks little of it. The second call carries that part."""
     for number in range(40):
         project.file(f"files{TREE}/f{number}", os.urandom(50_000))
     assert project.play().result["round_trips"] == 3
@@ -178,7 +178,7 @@ def test_more_than_fits_in_one_call(project: Project, host: Host) -> None:
     assert (run.result["paths"], run.result["round_trips"]) == ([{"path": f"{TREE}/f1", "change": "content"}], 2)
 
 
-def test_the_module_is_killed(project: Project, host: Host) -> None:
+def test_next_run_applies_after_the_module_is_killed(project: Project, host: Host) -> None:
     """kill -9 of the real module; the next run of the play recovers and applies."""
     project.file(f"templates{TREE}/a.conf", "{{ word }}\n")
     assert project.play(variables={"word": "old"}).code == 0
@@ -190,24 +190,24 @@ def test_the_module_is_killed(project: Project, host: Host) -> None:
     assert project.play(variables={"word": "new"}).result["changed"]
 
 
-def test_goes_back(project: Project, host: Host) -> None:
+def test_rolled_back_state_restores_the_previous_generation(project: Project, host: Host) -> None:
     for word in ("one", "two"):
         project.file(f"files{TREE}/a.conf", word)
         assert project.play(defaults={"unit": "x.service"}).code == 0
     checked = project.play("--check", "--diff", state="rolled_back")
-    back = project.play("--diff", state="rolled_back")
-    assert checked.result["diff"] == back.result["diff"]
-    assert (back.result["generation"], back.result["effects"]) == (1, {"x.service": "restart"})
+    rollback = project.play("--diff", state="rolled_back")
+    assert checked.result["diff"] == rollback.result["diff"]
+    assert (rollback.result["generation"], rollback.result["effects"]) == (1, {"x.service": "restart"})
     assert host.read(f"{TREE}/a.conf") == "one"
 
 
-def test_needs_root_and_a_name(project: Project, host: Host) -> None:
+def test_bundle_requires_root_and_a_valid_name(project: Project, host: Host) -> None:
     project.file(f"files{TREE}/a.conf", "a")
     assert "run the task with become: true" in project.play("-e", "ansible_become=false").result["msg"]
     assert "name is 'No Good'" in project.play(name="No Good").result["msg"]
 
 
-def test_the_role_can_be_elsewhere(project: Project, host: Host, tmp_path: Path) -> None:
+def test_root_option_reads_templates_from_another_directory(project: Project, host: Host, tmp_path: Path) -> None:
     root = tmp_path / "elsewhere"
     (root / f"templates{TREE}").mkdir(parents=True)
     (root / "templates" / "_part").write_text("part")

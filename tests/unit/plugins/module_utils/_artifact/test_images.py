@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Images on a host: what containerd has of them, and that nothing is imported before all of it was checked."""
+"""Container images on a host: which ones containerd has, and that all archives are verified before any import."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ import pytest
 from ansible_collections.holdfast.platform.plugins.module_utils._artifact import images as artifact_images
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Done, Failed
 
-SHOWN = """\
+CTR_OUTPUT = """\
 REF                          TYPE                                  DIGEST          SIZE    PLATFORMS   LABELS
 registry.example/pause:3     application/vnd.oci.image.manifest.v1 sha256:manifest 1.4 MiB linux/amd64 -
 sha256:configuration         application/vnd.oci.image.manifest.v1 sha256:manifest 1.4 MiB linux/amd64 a=b
@@ -23,15 +23,15 @@ sha256:configuration         application/vnd.oci.image.manifest.v1 sha256:manife
 PAUSE = artifact_images.Image("pause", "registry.example/pause:3", "sha256:configuration", "a" * 64)
 
 
-def test_the_list_of_containerd_is_read() -> None:
-    assert artifact_images.parse(SHOWN) == {
+def test_ctr_image_list_is_parsed() -> None:
+    assert artifact_images.parse(CTR_OUTPUT) == {
         "registry.example/pause:3": "sha256:manifest",
         "sha256:configuration": "sha256:manifest",
     }
     assert artifact_images.parse("REF TYPE DIGEST SIZE PLATFORMS LABELS\n") == {}
 
 
-def test_only_older_ones_of_the_same_name_are_not_pinned_any_more() -> None:
+def test_only_older_pinned_images_of_the_same_name_are_superseded() -> None:
     rows = ["REF TYPE DIGEST SIZE PLATFORMS LABELS"]
     for reference, labels in {
         "registry.example/pause:3": "io.cri-containerd.pinned=pinned",
@@ -44,63 +44,65 @@ def test_only_older_ones_of_the_same_name_are_not_pinned_any_more() -> None:
 
 
 @pytest.mark.parametrize(
-    ("has", "id_", "there"),
+    ("listed", "id_", "present"),
     [
         ({"registry.example/pause:3": "m", "sha256:configuration": "m"}, "sha256:configuration", True),
-        ({"registry.example/pause:3": "m", "sha256:older": "m"}, "sha256:configuration", False),  # made anew
+        ({"registry.example/pause:3": "m", "sha256:older": "m"}, "sha256:configuration", False),  # rebuilt
         ({"registry.example/pause:3": "m", "sha256:configuration": "n"}, "sha256:configuration", False),  # other tag
         ({"sha256:configuration": "m"}, "sha256:configuration", False),
-        ({"registry.example/pause:3": "m"}, "", True),  # what it should be nobody knows
+        ({"registry.example/pause:3": "m"}, "", True),  # the expected ID is unknown
         ({}, "", False),
-        (None, "sha256:configuration", False),  # containerd does not run
+        (None, "sha256:configuration", False),  # containerd is not running
     ],
 )
-def test_an_image_is_there_by_reference_and_id(has: Mapping[str, str] | None, id_: str, there: bool) -> None:
+def test_image_is_present_when_reference_and_id_match(
+    listed: Mapping[str, str] | None, id_: str, present: bool
+) -> None:
     image = artifact_images.Image("pause", "registry.example/pause:3", id_)
-    assert artifact_images.lacking([image], has) == ([] if there else [image])
+    assert artifact_images.lacking([image], listed) == ([] if present else [image])
 
 
-def test_one_that_is_pinned_is_there_by_its_digest() -> None:
-    given = [{"name": "pause", "reference": "registry.example/pause:3", "digest": "sha256:manifest", "offers": {}}]
-    assert artifact_images.lacking(artifact_images.wanted(given, "amd64"), artifact_images.parse(SHOWN)) == []
-    given[0]["digest"] = "sha256:other"
-    assert artifact_images.lacking(artifact_images.wanted(given, "amd64"), artifact_images.parse(SHOWN)) != []
+def test_image_pinned_by_digest_is_matched_by_digest() -> None:
+    specs = [{"name": "pause", "reference": "registry.example/pause:3", "digest": "sha256:manifest", "offers": {}}]
+    assert artifact_images.lacking(artifact_images.wanted(specs, "amd64"), artifact_images.parse(CTR_OUTPUT)) == []
+    specs[0]["digest"] = "sha256:other"
+    assert artifact_images.lacking(artifact_images.wanted(specs, "amd64"), artifact_images.parse(CTR_OUTPUT)) != []
 
 
-def test_what_the_mirror_lacks_is_pulled_or_refused() -> None:
-    given = [
+def test_image_missing_from_the_mirror_is_refused_unless_pull_is_set() -> None:
+    specs = [
         {"name": "pause", "reference": "registry.example/pause:3", "offers": {"arm64": {"id": "i", "sha256": "s"}}}
     ]
-    (here,), (elsewhere,) = artifact_images.wanted(given, "arm64"), artifact_images.wanted(given, "amd64")
-    assert (here.sha256, elsewhere.sha256) == ("s", "")
-    artifact_images.insist([here], "arm64", pull=False)
-    artifact_images.insist([elsewhere], "amd64", pull=True)
+    (mirrored,), (unmirrored,) = artifact_images.wanted(specs, "arm64"), artifact_images.wanted(specs, "amd64")
+    assert (mirrored.sha256, unmirrored.sha256) == ("s", "")
+    artifact_images.insist([mirrored], "arm64", pull=False)
+    artifact_images.insist([unmirrored], "amd64", pull=True)
     with pytest.raises(Failed, match=r"registry\.example/pause:3 for amd64: the mirror has no archive; fill it"):
-        artifact_images.insist([elsewhere], "amd64", pull=False)
+        artifact_images.insist([unmirrored], "amd64", pull=False)
 
 
 class Containerd:
-    """Stands in for ctr: what is imported or pulled is there, under the id that the archive names."""
+    """Fake ctr. An imported or pulled image is then listed under the ID that the archive names."""
 
     def __init__(self) -> None:
         self.calls: list[Sequence[str]] = []
         self.rows = ["REF TYPE DIGEST"]
 
     def run(self, argv: Sequence[str], **_: Any) -> Done:
-        said = argv[len(artifact_images.CTR) :]
-        if said[1] != "ls":
-            self.calls.append(said[1:])
-            name = Path(said[-1]).read_text() if said[1] == "import" else said[-1]
+        ctr_args = argv[len(artifact_images.CTR) :]
+        if ctr_args[1] != "ls":
+            self.calls.append(ctr_args[1:])
+            name = Path(ctr_args[-1]).read_text() if ctr_args[1] == "import" else ctr_args[-1]
             self.rows += [f"{name} type {name}", f"sha256:{name} type {name}"]
         return Done(0, "\n".join(self.rows), "")
 
 
 @pytest.fixture
 def containerd(monkeypatch: pytest.MonkeyPatch) -> Containerd:
-    double = Containerd()
-    monkeypatch.setattr(artifact_images, "run", double.run)
+    fake = Containerd()
+    monkeypatch.setattr(artifact_images, "run", fake.run)
     monkeypatch.setattr(artifact_images, "SEEN", 0)
-    return double
+    return fake
 
 
 def archive(directory: Path, name: str) -> artifact_images.Image:
@@ -109,14 +111,14 @@ def archive(directory: Path, name: str) -> artifact_images.Image:
     return artifact_images.Image(name, name, f"sha256:{name}", hashlib.sha256(name.encode()).hexdigest(), url=str(path))
 
 
-def test_archives_are_imported_and_the_rest_is_pulled(tmp_path: Path, containerd: Containerd) -> None:
+def test_archives_are_imported_and_other_images_are_pulled(tmp_path: Path, containerd: Containerd) -> None:
     images = [archive(tmp_path, "one"), artifact_images.Image("two", "registry.example/two:1")]
     artifact_images.bring(images, {})
     assert [call[0] for call in containerd.calls] == ["import", "pull"]
     assert artifact_images.lacking(images, artifact_images.found()) == []
 
 
-def test_nothing_is_imported_when_one_archive_is_damaged(tmp_path: Path, containerd: Containerd) -> None:
+def test_nothing_is_imported_when_an_archive_is_corrupt(tmp_path: Path, containerd: Containerd) -> None:
     images = [archive(tmp_path, "one"), archive(tmp_path, "two")]
     Path(images[1].url).write_text("something else")
     with pytest.raises(
@@ -129,7 +131,7 @@ def test_nothing_is_imported_when_one_archive_is_damaged(tmp_path: Path, contain
         artifact_images.bring(images, {})
 
 
-def test_an_import_that_shows_nothing_is_told(tmp_path: Path, containerd: Containerd) -> None:
+def test_import_fails_when_the_expected_id_is_not_listed(tmp_path: Path, containerd: Containerd) -> None:
     (other,) = [archive(tmp_path, "one")]
     image = artifact_images.Image("one", "one", "sha256:expected", other.sha256)
     with pytest.raises(Failed, match="one: imported, and containerd does not show it with the id"):

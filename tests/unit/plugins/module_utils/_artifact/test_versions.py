@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Artifacts on a host: installed, changed, gone back, refused; always with what was in use still in use."""
+"""Installing, upgrading, rolling back and refusing artifacts. After a failure the active version stays in use."""
 
 from __future__ import annotations
 
@@ -25,7 +25,7 @@ AMD64, ARM64 = 62, 183
 
 
 class Site:
-    """A host's directories and a mirror, both below a directory."""
+    """A host's directories and a mirror, both under one directory."""
 
     def __init__(self, directory: Path) -> None:
         self.mirror, self.links, self.root = directory / "mirror", directory / "bin", directory / "artifacts"
@@ -33,7 +33,7 @@ class Site:
         self.files: dict[str, str] = {}
 
     def offer(self, version: str, programs: tuple[str, ...] = ("one", "two"), machine: int = AMD64) -> dict[str, Any]:
-        """What the controller tells of a version that the mirror has."""
+        """Add a version to the mirror and return the controller's description of it."""
         work = self.mirror / version
         work.mkdir(exist_ok=True)
         for name in programs:
@@ -45,19 +45,19 @@ class Site:
         digest = hashlib.sha256(archive.read_bytes()).hexdigest()
         self.files[digest] = str(archive)
         offer = {"key": "k", "sha256": digest, "size": archive.stat().st_size, "url": ""}
-        about = {"name": "demo", "version": version, "programs": list(programs), "directory": str(self.links)}
-        return {**about, "offers": {"amd64": [offer], "arm64": []}}
+        metadata = {"name": "demo", "version": version, "programs": list(programs), "directory": str(self.links)}
+        return {**metadata, "offers": {"amd64": [offer], "arm64": []}}
 
     def host(self, machine: str = "x86_64") -> artifact.Host:
         return artifact.Host(machine, self.files, self.root)
 
     def apply(self, *wanted: dict[str, Any], keep: int = 2) -> list[artifact.Step]:
-        steps = self.host().plan([artifact.Wanted.of(one) for one in wanted])
+        steps = self.host().plan([artifact.Wanted.of(spec) for spec in wanted])
         self.host().apply(steps, keep)
         return steps
 
     def used(self) -> dict[str, str]:
-        """What a user of the host gets, by program."""
+        """Return the content of each binary that a user of the host would run."""
         return {path.name: path.read_bytes()[20:].decode() for path in self.links.iterdir()}
 
     def versions(self) -> list[str]:
@@ -69,40 +69,40 @@ def site(tmp_path: Path) -> Site:
     return Site(tmp_path)
 
 
-def test_a_version_is_installed_and_then_nothing_is_to_be_done(site: Site) -> None:
+def test_version_is_installed_and_second_run_changes_nothing(site: Site) -> None:
     wanted = site.offer("1.0.0")
     (step,) = site.apply(wanted)
     assert (step.changed, step.fetch, artifact.changed_programs([step])) == (True, True, ["one", "two"])
     assert site.used() == {"one": "one 1.0.0", "two": "two 1.0.0"}
-    site.files.clear()  # what is here is not fetched again
+    site.files.clear()  # an installed version is not downloaded again
     (step,) = site.apply(wanted)
     assert not step.changed
     assert [path.name for path in (site.root / "demo").glob(".*")] == []
 
 
-def test_every_user_can_run_a_program_whatever_the_umask_of_root(site: Site) -> None:
+def test_binaries_are_world_executable_despite_a_strict_umask(site: Site) -> None:
     before = os.umask(0o077)
     try:
         (step,) = site.apply(site.offer("1.0.0"))
     finally:
         os.umask(before)
-    places = [step.target / "one", step.target, step.target.parent, site.root]
-    assert [place.stat().st_mode & 0o777 for place in places] == [0o755] * 4
+    paths = [step.target / "one", step.target, step.target.parent, site.root]
+    assert [place.stat().st_mode & 0o777 for place in paths] == [0o755] * 4
 
 
-def test_an_upgrade_names_the_programs_that_are_others_and_drops_links(site: Site) -> None:
+def test_upgrade_reports_changed_binaries_and_removes_stale_links(site: Site) -> None:
     site.apply(site.offer("1.0.0", ("one", "same", "old")))
     (step,) = site.apply(site.offer("1.1.0", ("one", "same", "new")))
     assert artifact.changed_programs([step]) == ["new", "one"]
     assert site.used() == {"one": "one 1.1.0", "same": "same", "new": "new 1.1.0"}
 
 
-def test_going_back_is_a_link_and_needs_no_mirror(site: Site) -> None:
+def test_rollback_switches_the_symlink_without_the_mirror(site: Site) -> None:
     first, second = site.offer("1.0.0"), site.offer("2.0.0")
     site.apply(first)
     site.apply(second)
     site.files.clear()
-    first["offers"]["amd64"][0]["sha256"] = ""  # nor does the controller know more than the key
+    first["offers"]["amd64"][0]["sha256"] = ""  # the controller knows only the key
     (step,) = site.apply(first)
     assert (step.fetch, step.changed) == (False, True)
     assert site.used()["one"] == "one 1.0.0"
@@ -112,7 +112,7 @@ def test_going_back_is_a_link_and_needs_no_mirror(site: Site) -> None:
     ("keep", "left"),
     [(1, ["4.0.0-k"]), (2, ["1.0.0-k", "4.0.0-k"]), (3, ["1.0.0-k", "3.0.0-k", "4.0.0-k"])],
 )
-def test_the_versions_that_were_in_use_last_are_kept(site: Site, keep: int, left: list[str]) -> None:
+def test_most_recently_used_versions_are_kept(site: Site, keep: int, left: list[str]) -> None:
     for number, version in enumerate(["1.0.0", "2.0.0", "3.0.0", "1.0.0"]):
         (step,) = site.apply(site.offer(version), keep=9)
         os.utime(step.target, (number, number))
@@ -120,7 +120,7 @@ def test_the_versions_that_were_in_use_last_are_kept(site: Site, keep: int, left
     assert site.versions() == left
 
 
-def test_a_damaged_version_is_fetched_again(site: Site) -> None:
+def test_corrupt_version_is_downloaded_again(site: Site) -> None:
     wanted = site.offer("1.0.0")
     (step,) = site.apply(wanted)
     (step.target / "one").write_bytes(b"")
@@ -129,7 +129,7 @@ def test_a_damaged_version_is_fetched_again(site: Site) -> None:
     assert site.used()["one"] == "one 1.0.0"
 
 
-def damaged(site: Site, wanted: dict[str, Any]) -> str:
+def corrupt(site: Site, wanted: dict[str, Any]) -> str:
     archive = Path(site.files[wanted["offers"]["amd64"][0]["sha256"]])
     content = bytearray(archive.read_bytes())
     content[512 + 30] ^= 1
@@ -137,7 +137,7 @@ def damaged(site: Site, wanted: dict[str, Any]) -> str:
     return r"demo 2\.0\.0: .*/2\.0\.0\.tar is damaged: its sum is [0-9a-f]{64}, expected [0-9a-f]{64}"
 
 
-def cut_off(site: Site, wanted: dict[str, Any]) -> str:
+def truncated(site: Site, wanted: dict[str, Any]) -> str:
     archive = Path(site.files[wanted["offers"]["amd64"][0]["sha256"]])
     archive.write_bytes(archive.read_bytes()[:600])
     return r"demo 2\.0\.0: .*/2\.0\.0\.tar: unexpected end of data"
@@ -148,12 +148,12 @@ def removed(site: Site, wanted: dict[str, Any]) -> str:
     return r"demo 2\.0\.0: .*No such file"
 
 
-def for_another_machine(site: Site, wanted: dict[str, Any]) -> str:
+def wrong_architecture(site: Site, wanted: dict[str, Any]) -> str:
     wanted["offers"] = site.offer("2.0.0", machine=ARM64)["offers"]
     return r"demo 2\.0\.0: one in .*/2\.0\.0\.tar is for arm64, expected amd64"
 
 
-def other_programs(site: Site, wanted: dict[str, Any]) -> str:
+def wrong_binaries(site: Site, wanted: dict[str, Any]) -> str:
     wanted["programs"] = ["one", "three"]
     return r"demo 2\.0\.0: .* has one, two, expected one, three"
 
@@ -163,28 +163,28 @@ def not_in_the_mirror(site: Site, wanted: dict[str, Any]) -> str:
     return r"demo 2\.0\.0 for amd64: the mirror has nothing of it; fill it"
 
 
-def only_for_others(site: Site, wanted: dict[str, Any]) -> str:
+def other_architectures_only(site: Site, wanted: dict[str, Any]) -> str:
     wanted["offers"] = {"amd64": [], "arm64": wanted["offers"]["amd64"]}
     return r"demo 2\.0\.0 for amd64: the mirror has it for arm64 only"
 
 
 @pytest.mark.parametrize(
     "fault",
-    [damaged, cut_off, removed, for_another_machine, other_programs, not_in_the_mirror, only_for_others],
+    [corrupt, truncated, removed, wrong_architecture, wrong_binaries, not_in_the_mirror, other_architectures_only],
 )
-def test_what_is_not_right_changes_nothing(site: Site, fault: Any) -> None:
+def test_invalid_artifact_fails_and_changes_nothing(site: Site, fault: Any) -> None:
     site.apply(site.offer("1.0.0"))
     good = {**site.offer("5.0.0"), "name": "another", "directory": str(site.links / "another")}
     wanted = site.offer("2.0.0")
-    told = fault(site, wanted)
-    with pytest.raises(Failed, match=told):
+    message = fault(site, wanted)
+    with pytest.raises(Failed, match=message):
         site.apply(good, wanted)
     assert site.used() == {"one": "one 1.0.0", "two": "two 1.0.0"}
     assert site.versions() == ["1.0.0-k"]
     assert not (site.links / "another").exists()
 
 
-def test_what_is_not_ours_is_not_replaced(site: Site) -> None:
+def test_unmanaged_file_is_not_overwritten(site: Site) -> None:
     site.links.mkdir()
     (site.links / "one").write_text("by hand")
     with pytest.raises(Failed, match=r"bin/one: is there and not ours, so demo is not installed over it"):
@@ -193,12 +193,12 @@ def test_what_is_not_ours_is_not_replaced(site: Site) -> None:
     assert not site.root.exists()
 
 
-def test_an_unknown_machine_is_told() -> None:
+def test_unsupported_architecture_is_refused() -> None:
     with pytest.raises(Failed, match="this host is a riscv64; there are artifacts for aarch64, x86_64"):
         artifact.Host("riscv64", {})
 
 
-def test_a_run_that_was_killed_is_begun_again(site: Site, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_interrupted_install_is_completed_by_the_next_run(site: Site, monkeypatch: pytest.MonkeyPatch) -> None:
     site.apply(site.offer("1.0.0"))
     left = site.root / "demo" / ".new-killed"
     left.mkdir()
@@ -228,7 +228,7 @@ def web(site: Site) -> Iterator[str]:
     server.server_close()
 
 
-def test_a_host_gets_it_from_a_web_server(site: Site, web: str) -> None:
+def test_artifact_is_downloaded_from_an_http_mirror(site: Site, web: str) -> None:
     wanted = site.offer("1.0.0")
     site.files.clear()
     wanted["offers"]["amd64"][0]["url"] = f"{web}/1.0.0.tar"
@@ -241,7 +241,7 @@ def test_a_host_gets_it_from_a_web_server(site: Site, web: str) -> None:
         site.apply(wanted)
 
 
-def test_what_is_held_stays_as_it_is(site: Site, tmp_path: Path) -> None:
+def test_installed_version_is_held_while_the_hold_file_exists(site: Site, tmp_path: Path) -> None:
     joined = tmp_path / "kubelet.conf"
     hold = {"demo": str(joined)}
 
@@ -254,7 +254,7 @@ def test_what_is_held_stays_as_it_is(site: Site, tmp_path: Path) -> None:
     site.apply(first)
     assert held(first) == {}
     assert held(second) == {"demo": "1.0.0"}
-    second["offers"]["amd64"][0]["key"] = "another"  # built anew is another version, too
+    second["offers"]["amd64"][0]["key"] = "another"  # a rebuild also counts as a different version
     assert held({**second, "version": "1.0.0"}) == {"demo": "1.0.0"}
     joined.unlink()
     assert held(second) == {}

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""How a host is looked at: what programs say is understood, and files on this machine are read."""
+"""Host assessment: parsing command output and reading files on this machine."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ from ansible_collections.holdfast.platform.plugins.module_utils._assess import (
 )
 from ansible_collections.holdfast.platform.plugins.module_utils._bundle.store import Store
 
-SS = """\
+SS_OUTPUT = """\
 udp   UNCONN 0      0      127.0.0.11:57874 0.0.0.0:*
 udp   UNCONN 0      0      127.0.0.53%lo:53 0.0.0.0:* users:(("systemd-resolve",pid=7,fd=13))
 tcp   LISTEN 0      511    0.0.0.0:6379 0.0.0.0:* users:(("redis-server",pid=60,fd=6),("redis-server",pid=61,fd=6))
@@ -31,9 +31,9 @@ tcp   LISTEN 0      4096   *:9100 *:* users:(("prometheus-node",pid=62,fd=3))
 """
 
 
-def test_listening_programs_have_address_port_and_unit() -> None:
-    found = listening.parse(SS, {"7": "systemd-resolved.service", "60": "redis-server.service"}.get)
-    assert [tuple(one.values()) for one in found] == [
+def test_listeners_are_parsed_with_address_port_and_unit() -> None:
+    found = listening.parse(SS_OUTPUT, {"7": "systemd-resolved.service", "60": "redis-server.service"}.get)
+    assert [tuple(entry.values()) for entry in found] == [
         ("udp", "127.0.0.53", 53, "systemd-resolve", "systemd-resolved.service"),
         ("tcp", "0.0.0.0", 6379, "redis-server", "redis-server.service"),  # noqa: S104
         ("tcp", "::", 6379, "redis-server", "redis-server.service"),
@@ -41,7 +41,7 @@ def test_listening_programs_have_address_port_and_unit() -> None:
     ]
 
 
-def test_a_unit_is_the_innermost_one() -> None:
+def test_innermost_unit_is_read_from_the_cgroup_path() -> None:
     groups = "9:name=systemd:/\n0::/system.slice/system-postgresql.slice/postgresql@17-main.service\n"
     assert listening.UNIT.findall(groups) == ["postgresql@17-main.service"]
     assert listening.UNIT.findall("0::/system.slice/docker.service/x.scope\n")[-1] == "x.scope"
@@ -56,7 +56,7 @@ def rule(table: str, name: str, *expressions: object) -> dict[str, object]:
     return {"rule": {"family": "ip", "table": table, "chain": name, "expr": list(expressions)}}
 
 
-def test_a_table_drops_what_it_does_not_know_by_policy_by_rule_and_by_chains() -> None:
+def test_default_drop_is_detected_from_policy_rule_or_jump() -> None:
     ruleset: list[dict[str, object]] = [{"metainfo": {}}]
     for name in ("filter", "nat", "far", "empty", "ring", "pods", "open"):
         ruleset.append({"table": {"family": "ip", "name": name}})
@@ -82,8 +82,8 @@ def test_a_table_drops_what_it_does_not_know_by_policy_by_rule_and_by_chains() -
         rule("open", "in", {"counter": {}}, {"accept": None}),
         rule("open", "in", {"drop": None}),
     ]
-    found = {one["name"]: one for one in firewall.tables(ruleset, "flush ruleset\ntable ip nat {\n}\n")}
-    assert {name: (one["drops"], one["translates"], one["configured"]) for name, one in found.items()} == {
+    found = {entry["name"]: entry for entry in firewall.tables(ruleset, "flush ruleset\ntable ip nat {\n}\n")}
+    assert {name: (entry["drops"], entry["translates"], entry["configured"]) for name, entry in found.items()} == {
         "filter": (["forward"], False, False),
         "nat": ([], True, True),
         "far": (["input"], False, False),
@@ -91,16 +91,16 @@ def test_a_table_drops_what_it_does_not_know_by_policy_by_rule_and_by_chains() -
         "pods": ([], False, False),
         "open": ([], False, False),
     }
-    assert json.dumps(list(found.values()))  # it travels
+    assert json.dumps(list(found.values()))  # the result must be JSON-serializable
 
 
-def test_firewalld_rejects_by_rules_at_the_end_of_chains() -> None:
-    """What `nft -j list ruleset` says of firewalld 2.3.1 as Debian installs it, without most of its chains."""
+def test_firewalld_trailing_reject_rules_count_as_default_drop() -> None:
+    """Output of `nft -j list ruleset` for Debian's default firewalld 2.3.1, with most chains removed."""
     ruleset = json.loads(Path(__file__).with_name("firewalld.json").read_text(encoding="utf-8"))["nftables"]
-    assert [(one["name"], one["drops"]) for one in firewall.tables(ruleset, "")] == [("firewalld", ["input"])]
+    assert [(entry["name"], entry["drops"]) for entry in firewall.tables(ruleset, "")] == [("firewalld", ["input"])]
 
 
-def test_what_the_file_of_rules_includes_goes_with_it(tmp_path: Path) -> None:
+def test_tables_from_included_nftables_files_count_as_configured(tmp_path: Path) -> None:
     for name, text in {
         "nftables.conf": f'include "{tmp_path}/rules/*.conf"\ninclude "./nftables.d/*.nft"\n# include "old"\n',
         "rules/nat.conf": 'table nat {\n}\ninclude "rules/*"\ninclude "none"\n',
@@ -113,14 +113,14 @@ def test_what_the_file_of_rules_includes_goes_with_it(tmp_path: Path) -> None:
     text = firewall.replaced(tmp_path / "nftables.conf")
     ruleset: list[dict[str, object]] = []
     for family, name in (("ip", "nat"), ("ip6", "nat"), ("ip6", "raw"), ("inet", "kept"), ("inet", "old")):
-        one = {"family": family, "table": name, "name": "in", "hook": "input", "type": "filter", "policy": "drop"}
-        ruleset += [{"table": {"family": family, "name": name}}, {"chain": one}]
-    found = [(one["family"], one["name"]) for one in firewall.tables(ruleset, text) if one["configured"]]
+        entry = {"family": family, "table": name, "name": "in", "hook": "input", "type": "filter", "policy": "drop"}
+        ruleset += [{"table": {"family": family, "name": name}}, {"chain": entry}]
+    found = [(entry["family"], entry["name"]) for entry in firewall.tables(ruleset, text) if entry["configured"]]
     assert found == [("ip", "nat"), ("ip6", "raw")]
     assert firewall.replaced(tmp_path / "none") == ""
 
 
-def test_files_as_packages_brought_them_are_nobodys() -> None:
+def test_conffile_checksums_and_owning_packages_are_parsed() -> None:
     first, second, third = (f"{number:032}" for number in (1, 2, 3))
     listing = f"haproxy\n /etc/haproxy/haproxy.cfg {first}\n\nadduser\n /etc/a b {second} obsolete\n"
     ucf = f"{third}  /etc/chrony/chrony.conf\n"
@@ -132,7 +132,7 @@ def test_files_as_packages_brought_them_are_nobodys() -> None:
     assert written.owners(listing)["/etc/haproxy/haproxy.cfg"] == "haproxy"
 
 
-def test_data_are_found_by_what_tells_of_them(tmp_path: Path) -> None:
+def test_data_directories_are_found_by_marker_files(tmp_path: Path) -> None:
     for place in ("17/main", "17/holdfast", "17/drill"):
         (tmp_path / "pg" / place / "base").mkdir(parents=True)
         (tmp_path / "pg" / place / "PG_VERSION").write_text("17\n", encoding="utf-8")
@@ -142,24 +142,24 @@ def test_data_are_found_by_what_tells_of_them(tmp_path: Path) -> None:
     assert found == {"/pg/17/main": {"bytes": 100, "files": 2, "written": 2_000_000_000}}
 
 
-def test_space_is_that_of_the_mount_where_data_would_lie() -> None:
+def test_disk_space_is_read_from_the_mount_of_the_data_path() -> None:
     [(place, found)] = data.space(["/proc/no-such-directory/*/x"]).items()
     assert (place, found["type"]) == ("/proc", "proc")
     mounts = data._mounts("36 35 98:0 / /a\\040b ro,noatime master:1 - ext4 /dev/x rw\n")  # noqa: SLF001
     assert mounts == {"/a b": {"type": "ext4", "read_only": True}}
 
 
-def test_the_way_to_another_host_names_the_address_that_it_sees() -> None:
+def test_source_address_is_found_and_unknown_user_has_no_keys() -> None:
     assert way.leaves_by(["127.0.0.9"]) == {"127.0.0.9": "127.0.0.1"}
     assert way.has_keys("no-such-user") is False
 
 
-def test_names_that_people_gave() -> None:
+def test_hosts_file_names_exclude_loopback_and_multicast() -> None:
     text = "127.0.1.1 db1\n::1 localhost\nfe00::0 ip6-localnet\nff02::1 all\n10.9.0.5 erp # old\n\n10.9.0.5 shop\n"
     assert look.names(text) == {"10.9.0.5": "erp shop"}
 
 
-def test_a_proxy_is_told_without_its_address(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_proxy_variables_are_reported_without_their_values(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     for name in ("http_proxy", "https_proxy", "HTTP_PROXY", "HTTPS_PROXY"):
         monkeypatch.delenv(name, raising=False)
     assert look.proxies(tmp_path / "none") == []
@@ -169,7 +169,7 @@ def test_a_proxy_is_told_without_its_address(tmp_path: Path, monkeypatch: pytest
     assert look.proxies(tmp_path / "environment") == ["https_proxy"]
 
 
-def test_services_are_known_by_their_files(tmp_path: Path) -> None:
+def test_only_services_with_an_applied_bundle_are_known(tmp_path: Path) -> None:
     assert look.known(tmp_path / "none") == []
     for name in ("redis", "begun"):
         Store(name, tmp_path).create()
@@ -177,13 +177,13 @@ def test_services_are_known_by_their_files(tmp_path: Path) -> None:
     assert look.known(tmp_path) == ["redis"]
 
 
-def test_a_look_at_this_machine_finds_who_listens(tmp_path: Path) -> None:
+def test_local_assessment_reports_listeners_and_unmet_requirements(tmp_path: Path) -> None:
     with socket.create_server(("127.0.0.1", 0)) as server:
         requires = {"memory": 2**40}
         services = {"shop": {"data": [], "files": [str(tmp_path / "none")], "requires": requires}}
-        seen = look.look(services, ["127.0.0.9"])
+        report = look.look(services, ["127.0.0.9"])
         port = server.getsockname()[1]
-    assert [one["address"] for one in seen["listening"] if one["port"] == port] == ["127.0.0.1"]
-    assert "MiB of memory" in seen["lacks"]["shop"][0]
-    assert seen["written"] == {}
-    assert [reason for reason in seen["unseen"] if not reason.startswith(("tables: ", "sudoers: "))] == []
+    assert [entry["address"] for entry in report["listening"] if entry["port"] == port] == ["127.0.0.1"]
+    assert "MiB of memory" in report["lacks"]["shop"][0]
+    assert report["written"] == {}
+    assert [reason for reason in report["unseen"] if not reason.startswith(("tables: ", "sudoers: "))] == []

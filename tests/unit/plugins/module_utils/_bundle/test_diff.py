@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What a diff shows, and what it must not."""
+"""What a diff shows and what it must hide."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ ABSENT = {"type": "absent"}
 
 
 @pytest.mark.parametrize(
-    ("before", "after", "shown"),
+    ("before", "after", "expected"),
     [
         (ABSENT, file("one"), ("", "one\n")),
         (file("one"), file("two"), ("one\n", "two\n")),
@@ -30,7 +30,7 @@ ABSENT = {"type": "absent"}
         ({"type": "link", "target": "t", "uid": 0, "gid": 0}, file("one"), ("symlink to t\n", "one\n")),
         (file("one"), file("one", 0o755), ("owner: 0\ngroup: 0\nmode: 0644\n", "owner: 0\ngroup: 0\nmode: 0755\n")),
         (ABSENT, file("one", 0o640), "content created, not shown (only its owner or group may read it)"),
-        # a file that was secret, or becomes so, is not shown either
+        # A file that was or becomes secret is also hidden.
         (file("one", 0o600), file("two"), "content changes, not shown (only its owner or group may read it)"),
         (file("one"), file("two", 0o600), "content changes, not shown (only its owner or group may read it)"),
         (file("one", 0o600), ABSENT, "content removed, not shown (only its owner or group may read it)"),
@@ -39,15 +39,17 @@ ABSENT = {"type": "absent"}
         (file("one"), file("not there"), "content changes, not shown (too large)"),
     ],
 )
-def test_show(before: dict[str, Any], after: dict[str, Any], shown: str | tuple[str, str]) -> None:
+def test_diff_shows_public_text_and_hides_other_content(
+    before: dict[str, Any], after: dict[str, Any], expected: str | tuple[str, str]
+) -> None:
     first = diff.show("/p", before, after, TEXTS)[0]
-    if isinstance(shown, str):
-        assert first == {"prepared": f"/p: {shown}\n"}
+    if isinstance(expected, str):
+        assert first == {"prepared": f"/p: {expected}\n"}
     else:
-        assert (first["before"], first["after"]) == shown
+        assert (first["before"], first["after"]) == expected
 
 
-def test_attributes_follow_the_content() -> None:
+def test_attribute_diff_follows_the_content_diff() -> None:
     entries = diff.show("/p", file("one", uid=1), file("two", 0o600), TEXTS)
     assert list(entries[0]) == ["prepared"]
     assert entries[1]["after"].endswith("mode: 0600\n")
@@ -65,5 +67,5 @@ def test_attributes_follow_the_content() -> None:
         ("md5abcdef", b'"app" "md5abcdef"', "********"),
     ],
 )
-def test_mask(text: str, secret: bytes, masked: str) -> None:
+def test_secret_values_are_masked_in_output(text: str, secret: bytes, masked: str) -> None:
     assert diff.mask(text, [secret]) == masked

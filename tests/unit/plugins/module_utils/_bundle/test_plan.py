@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Tables of wanted and found states, and the steps, effects, drift and refusals that follow."""
+"""Table-driven tests: the steps, effects, drift and refusals that follow from desired and actual states."""
 
 from __future__ import annotations
 
@@ -32,7 +32,7 @@ def wanted(state: dict[str, Any], unit: str | None = None, effect: str = "none")
 
 
 class Host:
-    """A host of a table: what it does not name is absent, and its directories hold what it names."""
+    """A fake host defined by a table of paths. Unlisted paths are absent; directories contain the listed paths."""
 
     def __init__(self, states: dict[str, Any]):
         self.states = {"/etc": directory(), **states}
@@ -59,7 +59,7 @@ def make(
 
 
 @pytest.mark.parametrize(
-    ("want", "there", "words"),
+    ("desired", "actual", "expected_change"),
     [
         (file(), file(), ""),
         (file(), plan.ABSENT, "created"),
@@ -73,8 +73,10 @@ def make(
         (link("a"), link("b"), "content"),
     ],
 )
-def test_difference(want: dict[str, Any], there: dict[str, Any], words: str) -> None:
-    assert plan.difference(want, there) == words
+def test_difference_names_the_changed_attributes(
+    desired: dict[str, Any], actual: dict[str, Any], expected_change: str
+) -> None:
+    assert plan.difference(desired, actual) == expected_change
 
 
 @pytest.mark.parametrize(
@@ -87,7 +89,7 @@ def test_difference(want: dict[str, Any], there: dict[str, Any], words: str) -> 
         ([{"b": "reload"}, {"a": "reload"}], {"a": "reload", "b": "reload"}),
     ],
 )
-def test_merge_effects(sets: list[dict[str, str]], merged: dict[str, str]) -> None:
+def test_merge_keeps_the_strongest_effect_per_unit(sets: list[dict[str, str]], merged: dict[str, str]) -> None:
     assert plan.merge_effects(*sets) == merged
     assert list(plan.merge_effects(*sets)) == sorted(merged)
 
@@ -96,7 +98,7 @@ def test_merge_effects(sets: list[dict[str, str]], merged: dict[str, str]) -> No
     ("effects", "strongest"),
     [({}, "none"), ({"a": "reload"}, "reload"), ({"a": "reload", "b": "restart"}, "restart")],
 )
-def test_strongest(effects: dict[str, str], strongest: str) -> None:
+def test_strongest_effect_is_restart_then_reload_then_none(effects: dict[str, str], strongest: str) -> None:
     assert plan.strongest(effects) == strongest
 
 
@@ -105,36 +107,38 @@ def test_strongest(effects: dict[str, str], strongest: str) -> None:
     [
         # nothing to do
         ({A: file()}, {"/etc/x": directory(), A: file()}, {}, []),
-        # missing parents come first, and are root's
+        # missing parents are created first, owned by root
         ({A: file()}, {}, {}, ["mkdir /etc/x", f"write {A}"]),
-        # the same bytes are not written again
+        # identical content is not rewritten
         ({A: file(mode=0o600)}, {"/etc/x": directory(), A: file()}, {}, [f"attributes {A}"]),
         ({A: file("2")}, {"/etc/x": directory(), A: file()}, {}, [f"write {A}"]),
-        # a link is replaced, even one to the right bytes
+        # a symlink is replaced, even if its target has the right content
         ({A: file()}, {"/etc/x": directory(), A: link()}, {}, [f"write {A}"]),
-        # what is not declared any more goes, and directories that were made for it
+        # undeclared files are removed, along with the directories created for them
         ({}, {"/etc/x": directory(), A: file()}, {"previous": {A: file()}, "made": ["/etc/x"]},
          [f"remove {A}", "rmdir /etc/x"]),
         ({}, {"/etc/x": directory(), A: file()}, {"previous": {A: file()}}, [f"remove {A}"]),
-        # also when it has become a link
+        # also if the file has become a symlink
         ({}, {"/etc/x": directory(), A: link()}, {"previous": {A: file()}}, [f"remove {A}"]),
-        # not when something else lies in it, nor when it is still needed
+        # a directory stays if it contains another file or is still needed
         ({}, {"/etc/x": directory(), A: file(), B: file()}, {"previous": {A: file()}, "made": ["/etc/x"]},
          [f"remove {A}"]),
         ({B: file()}, {"/etc/x": directory(), A: file(), B: file()}, {"previous": {A: file()}, "made": ["/etc/x"]},
          [f"remove {A}"]),
-        # a directory in the place of a file that was ours is somebody else's now
+        # a directory that replaced a managed file is not managed
         ({}, {"/etc/x": directory(), A: directory()}, {"previous": {A: file()}}, []),
-        # already gone
+        # already removed
         ({}, {"/etc/x": directory()}, {"previous": {A: file()}}, []),
-        # a parent that is a link to a directory is a directory
+        # a symlink to a directory is a valid parent
         ({A: file()}, {"/etc/x": link(), "/etc/x/": directory()}, {}, [f"write {A}"]),
-        # directories of its own
+        # declared directories
         ({}, {"/etc/x": directory(), D: directory(mode=0o700)}, {"directories": {D: directory()}}, [f"attributes {D}"]),
         ({}, {"/etc/x": directory()}, {"directories": {D: directory()}}, [f"mkdir {D}"]),
     ],
 )  # fmt: skip
-def test_steps(files: dict[str, Any], host: dict[str, Any], more: dict[str, Any], steps: list[str]) -> None:
+def test_plan_lists_the_steps_to_reach_the_desired_state(
+    files: dict[str, Any], host: dict[str, Any], more: dict[str, Any], steps: list[str]
+) -> None:
     files = {path: wanted(state) for path, state in files.items()}
     more = {**more, "directories": {path: wanted(state) for path, state in more.get("directories", {}).items()}}
     if "previous" in more:
@@ -153,12 +157,12 @@ def test_steps(files: dict[str, Any], host: dict[str, Any], more: dict[str, Any]
         ({"/etc/x": link()}, "/etc/x has to be a directory, but there is a symlink in its way"),
     ],
 )
-def test_refuses(host: dict[str, Any], message: str) -> None:
+def test_plan_refuses_a_conflicting_file_type(host: dict[str, Any], message: str) -> None:
     with pytest.raises(plan.Refused, match=message):
         make({A: wanted(file())}, host)
 
 
-def test_effects_are_of_what_changes() -> None:
+def test_only_changed_or_removed_files_cause_effects() -> None:
     files = {
         A: wanted(file("2"), "one.service", "reload"),
         B: wanted(file("1"), "two.service", "restart"),
@@ -170,18 +174,20 @@ def test_effects_are_of_what_changes() -> None:
 
 
 @pytest.mark.parametrize(
-    ("there", "want", "drift", "refused"),
+    ("actual", "desired", "drift", "refused"),
     [
         (file(), file(), None, False),
         (file("edited"), file(), "content", True),
         (plan.ABSENT, file(), "removed", True),
         (link(), file(), "type", True),
         (file(mode=0o600), file(), "mode", True),
-        (file("2"), file("2"), "content", False),  # the edit is what the role has now as well
+        (file("2"), file("2"), "content", False),  # the edit matches the role's new content
     ],
 )
-def test_drift(there: dict[str, Any], want: dict[str, Any], drift: str | None, refused: bool) -> None:
-    files, host, previous = {A: wanted(want)}, {"/etc/x": directory(), A: there}, {A: wanted(file())}
+def test_drift_is_reported_and_refused_on_conflict(
+    actual: dict[str, Any], desired: dict[str, Any], drift: str | None, refused: bool
+) -> None:
+    files, host, previous = {A: wanted(desired)}, {"/etc/x": directory(), A: actual}, {A: wanted(file())}
     expected = [{"path": A, "change": drift}] if drift else []
     assert make(files, host, previous=previous).drift == expected
     if refused:

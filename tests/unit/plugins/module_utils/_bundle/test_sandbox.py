@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Which directories the private view covers. The view itself is tested on hosts: tests/integration/bundle."""
+"""Which directories the validation sandbox covers. tests/integration/bundle tests the sandbox itself on hosts."""
 
 from __future__ import annotations
 
@@ -25,12 +25,12 @@ MOUNTINFO = r"""
     ("root", "inside"),
     [("/etc", ["/etc/a", "/etc/with space"]), ("/etc/a", ["/etc/a/inner"]), ("/srv", []), ("/etc/a/inner", [])],
 )
-def test_submounts(root: str, inside: list[str]) -> None:
+def test_submounts_lists_only_the_outermost_nested_mounts(root: str, inside: list[str]) -> None:
     assert sandbox.submounts(root, MOUNTINFO) == inside
 
 
-def test_covered_roots(tmp_path: Path) -> None:
-    """A directory inside another one of the same file system is covered along with it; the root never is."""
+def test_covered_roots_omit_nested_directories_and_the_root(tmp_path: Path) -> None:
+    """A directory is covered along with its ancestor on the same file system. The root is never covered."""
     inner = tmp_path / "a" / "b"
     inner.mkdir(parents=True)
     (tmp_path / "ab").mkdir()
@@ -39,7 +39,7 @@ def test_covered_roots(tmp_path: Path) -> None:
     assert sandbox.covered_roots([Path("/proc"), Path("/proc/sys")]) == ["/proc"]
 
 
-def test_nearest_directory(tmp_path: Path) -> None:
+def test_nearest_directory_is_the_resolved_existing_ancestor(tmp_path: Path) -> None:
     (tmp_path / "link").symlink_to(tmp_path)
     (tmp_path / "file").touch()
     for path in ("x", "not/there/x", "link/x", "link/not/x", "file/x"):

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What a host remembers, in a directory of the test."""
+"""The bundle state that a host stores, tested in a temporary directory."""
 
 from __future__ import annotations
 
@@ -15,10 +15,10 @@ from ansible_collections.holdfast.platform.plugins.module_utils._bundle.plan imp
 
 
 @pytest.fixture
-def kept(tmp_path: Path) -> store.Store:
-    found = store.Store("one", tmp_path / "bundles")
-    found.create()
-    return found
+def bundle_store(tmp_path: Path) -> store.Store:
+    created = store.Store("one", tmp_path / "bundles")
+    created.create()
+    return created
 
 
 def record(*texts: str) -> dict[str, Any]:
@@ -26,14 +26,14 @@ def record(*texts: str) -> dict[str, Any]:
     return {"files": files, "directories": {}}
 
 
-def fill(kept: store.Store, number: int, *texts: str) -> None:
+def fill(bundle_store: store.Store, number: int, *texts: str) -> None:
     for text in texts:
-        kept.add(wire.Content.of_bytes(text.encode()))
-    kept.write_generation(number, record(*texts))
-    kept.put_in_force({"generation": number, "txid": "t", "made": []})
+        bundle_store.add(wire.Content.of_bytes(text.encode()))
+    bundle_store.write_generation(number, record(*texts))
+    bundle_store.put_in_force({"generation": number, "txid": "t", "made": []})
 
 
-def test_nothing_is_known_of_a_new_bundle(tmp_path: Path) -> None:
+def test_new_bundle_has_no_state(tmp_path: Path) -> None:
     new = store.Store("new", tmp_path / "not there")
     assert (new.current(), new.numbers(), new.generation(1), new.journal(), new.pending(), new.outcome()) == (
         0, [], None, None, {}, {}
@@ -42,36 +42,40 @@ def test_nothing_is_known_of_a_new_bundle(tmp_path: Path) -> None:
     assert store.clear_pending("new", "x.service", root=new.root) is False
 
 
-def test_garbage(kept: store.Store) -> None:
+def test_garbage_collection_keeps_recent_and_current_generations(bundle_store: store.Store) -> None:
     for number, texts in enumerate([("a", "b"), ("b", "c"), ("c", "d")], start=1):
-        fill(kept, number, *texts)
-    kept.collect_garbage(2)
-    assert kept.numbers() == [2, 3]
-    assert {text for text in "abcd" if kept.has(wire.Content.of_bytes(text.encode()).sha256)} == set("bcd")
-    kept.put_in_force({"generation": 2, "txid": "t", "made": []})
-    kept.collect_garbage(1)
-    assert kept.numbers() == [2, 3]  # the one in force stays, however old
+        fill(bundle_store, number, *texts)
+    bundle_store.collect_garbage(2)
+    assert bundle_store.numbers() == [2, 3]
+    assert {text for text in "abcd" if bundle_store.has(wire.Content.of_bytes(text.encode()).sha256)} == set("bcd")
+    bundle_store.put_in_force({"generation": 2, "txid": "t", "made": []})
+    bundle_store.collect_garbage(1)
+    assert bundle_store.numbers() == [2, 3]  # the current generation is kept regardless of age
 
 
-def test_what_others_had_stays(kept: store.Store) -> None:
-    fill(kept, 0, "theirs")
-    assert (kept.current(), kept.numbers(), kept.generation(0)) == (0, [], None)  # nothing of the bundle's own
-    fill(kept, 1, "a")
-    fill(kept, 2, "b")
-    kept.collect_garbage(1)
-    assert (kept.numbers(), kept.found()) == ([2], record("theirs"))
-    assert kept.has(wire.Content.of_bytes(b"theirs").sha256)
+def test_garbage_collection_keeps_preexisting_files(bundle_store: store.Store) -> None:
+    fill(bundle_store, 0, "theirs")
+    assert (bundle_store.current(), bundle_store.numbers(), bundle_store.generation(0)) == (
+        0,
+        [],
+        None,
+    )  # no generation yet
+    fill(bundle_store, 1, "a")
+    fill(bundle_store, 2, "b")
+    bundle_store.collect_garbage(1)
+    assert (bundle_store.numbers(), bundle_store.found()) == ([2], record("theirs"))
+    assert bundle_store.has(wire.Content.of_bytes(b"theirs").sha256)
 
 
-def test_damaged_contents_are_not_kept(kept: store.Store) -> None:
+def test_corrupt_content_is_not_stored(bundle_store: store.Store) -> None:
     wrong = wire.Content("0" * 64, 3, data=b"abc")
     with pytest.raises(wire.Damaged):
-        kept.add(wrong)
-    assert list(kept.objects.iterdir()) == []
+        bundle_store.add(wrong)
+    assert list(bundle_store.objects.iterdir()) == []
 
 
 @pytest.mark.parametrize(
-    ("pending", "done", "left"),
+    ("pending", "done", "remaining"),
     [
         ({"a": "restart"}, ("a", "restart"), {}),
         ({"a": "restart"}, ("a", "reload"), {"a": "restart"}),
@@ -80,35 +84,37 @@ def test_damaged_contents_are_not_kept(kept: store.Store) -> None:
         ({"a": "reload"}, ("b", "restart"), {"a": "reload"}),
     ],
 )
-def test_clear_pending(kept: store.Store, pending: dict[str, str], done: tuple[str, str], left: dict[str, str]) -> None:
-    kept.write_pending(pending)
-    assert store.clear_pending("one", *done, kept.root) is (pending != left)
-    assert store.read_pending("one", kept.root) == left
+def test_pending_effect_is_cleared_by_an_equal_or_stronger_effect(
+    bundle_store: store.Store, pending: dict[str, str], done: tuple[str, str], remaining: dict[str, str]
+) -> None:
+    bundle_store.write_pending(pending)
+    assert store.clear_pending("one", *done, bundle_store.root) is (pending != remaining)
+    assert store.read_pending("one", bundle_store.root) == remaining
 
 
-def test_owned_by_others(kept: store.Store) -> None:
-    fill(kept, 1, "a")
-    kept.write_generation(2, record("b"))
-    kept.write_journal({"generation": 2})  # under way: its paths are taken as well
-    assert {path: owner["bundle"] for path, owner in store.owned_by_others(kept.root, "two").items()} == {
+def test_owned_by_others_lists_current_and_in_progress_paths(bundle_store: store.Store) -> None:
+    fill(bundle_store, 1, "a")
+    bundle_store.write_generation(2, record("b"))
+    bundle_store.write_journal({"generation": 2})  # a transaction in progress also owns its paths
+    assert {path: owner["bundle"] for path, owner in store.owned_by_others(bundle_store.root, "two").items()} == {
         "/etc/a": "one",
         "/etc/b": "one",
     }
-    assert store.owned_by_others(kept.root, "one") == {}
+    assert store.owned_by_others(bundle_store.root, "one") == {}
 
 
-def test_one_at_a_time(kept: store.Store) -> None:
+def test_host_lock_refuses_a_second_bundle(bundle_store: store.Store) -> None:
     with (
-        store.host_lock(kept.root, "one"),
+        store.host_lock(bundle_store.root, "one"),
         pytest.raises(Refused, match="bundle one, process"),
-        store.host_lock(kept.root, "two", wait=0),
+        store.host_lock(bundle_store.root, "two", wait=0),
     ):
         raise AssertionError("two held the lock")
 
 
-def test_that_nothing_is_to_be_done_rests_on_files_and_on_what_is_remembered(kept: store.Store) -> None:
-    fill(kept, 3, "a/b.conf")
-    kept.put_in_force({"generation": 3, "txid": "t", "made": ["/etc/a", "/etc/not needed any more"]})
+def test_unchanged_cache_depends_on_managed_paths_and_state_files(bundle_store: store.Store) -> None:
+    fill(bundle_store, 3, "a/b.conf")
+    bundle_store.put_in_force({"generation": 3, "txid": "t", "made": ["/etc/a", "/etc/not needed any more"]})
     names = ("current", "journal.json", "pending.json", "deferred.json", "generations/3.json")
-    state = [str(kept.directory / name) for name in names]
-    assert kept.rests_on() == ["/etc/a/b.conf", "/etc/not needed any more/", *state]
+    state = [str(bundle_store.directory / name) for name in names]
+    assert bundle_store.rests_on() == ["/etc/a/b.conf", "/etc/not needed any more/", *state]

@@ -47,7 +47,7 @@ KEY = {"role_descriptors": {}, "expiration": "", "name": "app-c1:/etc/app/db.jso
 
 
 def credential(directory: Path, **changes: Any) -> Credential:
-    one = Credential(
+    cred = Credential(
         "postgresql/app",
         directory / "app" / "db.json",
         "app_a",
@@ -55,19 +55,19 @@ def credential(directory: Path, **changes: Any) -> Credential:
         getpass.getuser(),
         grp.getgrgid(os.getgid()).gr_name,
     )
-    return replace(one, **changes)
+    return replace(cred, **changes)
 
 
-def test_what_a_task_gives() -> None:
+def test_entry_is_parsed_and_repr_hides_the_password() -> None:
     login = {"kind": "postgresql", "name": "n", "hosts": ["h"], "port": 1, "ca": "/c", "database": ""}
-    (one,) = parse([{**ENTRY, "login": login}])
-    assert (one.owner, one.group, one.effect) == ("app", "app", "reload")
-    assert one.login == Login("postgresql", "n", ("h",), 1, "", "/c")
-    assert "hunter22" not in repr(one)
+    (cred,) = parse([{**ENTRY, "login": login}])
+    assert (cred.owner, cred.group, cred.effect) == ("app", "app", "reload")
+    assert cred.login == Login("postgresql", "n", ("h",), 1, "", "/c")
+    assert "hunter22" not in repr(cred)
 
 
 @pytest.mark.parametrize(
-    ("entries", "says"),
+    ("entries", "message"),
     [
         ([{**ENTRY, "path": "etc/app"}], r"credentials\[0\].path: 'etc/app' has to begin with /"),
         ([{**ENTRY, "content": "$passwort"}], r"credentials\[0\].content: 'passwort' has no value"),
@@ -86,8 +86,8 @@ def test_what_a_task_gives() -> None:
         ),
     ],
 )
-def test_what_a_task_gets_wrong(entries: list[dict[str, Any]], says: str) -> None:
-    with pytest.raises(Failed, match=says) as raised:
+def test_invalid_entry_is_rejected_without_leaking_the_password(entries: list[dict[str, Any]], message: str) -> None:
+    with pytest.raises(Failed, match=message) as raised:
         parse(entries)
     assert "hunter22" not in str(raised.value)
 
@@ -100,42 +100,42 @@ def test_what_a_task_gets_wrong(entries: list[dict[str, Any]], says: str) -> Non
         ("$password", "hunter22\n"),
     ],
 )
-def test_the_file(tmp_path: Path, content: str, text: str) -> None:
-    one = credential(tmp_path, content=content)
-    assert write([one], check=True) == [one]
-    assert not one.path.parent.exists()
-    assert write([one], check=False) == [one]
-    assert one.path.read_text() == text
-    assert stat.S_IMODE(one.path.stat().st_mode) == 0o600
-    assert write([one], check=False) == []
+def test_credential_file_is_written_once_with_mode_0600(tmp_path: Path, content: str, text: str) -> None:
+    cred = credential(tmp_path, content=content)
+    assert write([cred], check=True) == [cred]
+    assert not cred.path.parent.exists()
+    assert write([cred], check=False) == [cred]
+    assert cred.path.read_text() == text
+    assert stat.S_IMODE(cred.path.stat().st_mode) == 0o600
+    assert write([cred], check=False) == []
 
 
-def test_a_file_that_others_could_read_is_put_right(tmp_path: Path) -> None:
-    one = credential(tmp_path)
-    write([one], check=False)
-    one.path.chmod(0o644)
-    assert write([one], check=False) == [one]
-    assert stat.S_IMODE(one.path.stat().st_mode) == 0o600
+def test_world_readable_credential_file_is_reset_to_0600(tmp_path: Path) -> None:
+    cred = credential(tmp_path)
+    write([cred], check=False)
+    cred.path.chmod(0o644)
+    assert write([cred], check=False) == [cred]
+    assert stat.S_IMODE(cred.path.stat().st_mode) == 0o600
 
 
-def test_what_a_killed_run_left_is_in_nobodys_way(tmp_path: Path) -> None:
-    one = credential(tmp_path)
-    one.path.parent.mkdir()
-    (one.path.parent / ".db.json.new").write_text("half of it")
-    assert write([one], check=False) == [one]
-    assert sorted(path.name for path in one.path.parent.iterdir()) == ["db.json"]
+def test_temporary_file_of_a_killed_run_does_not_block_the_write(tmp_path: Path) -> None:
+    cred = credential(tmp_path)
+    cred.path.parent.mkdir()
+    (cred.path.parent / ".db.json.new").write_text("half of it")
+    assert write([cred], check=False) == [cred]
+    assert sorted(path.name for path in cred.path.parent.iterdir()) == ["db.json"]
 
 
-def test_an_owner_that_is_not_there(tmp_path: Path) -> None:
-    one = credential(tmp_path, owner="no_such_user_here")
-    assert write([one], check=True) == [one]
+def test_unknown_owner_fails_except_in_check_mode(tmp_path: Path) -> None:
+    cred = credential(tmp_path, owner="no_such_user_here")
+    assert write([cred], check=True) == [cred]
     with pytest.raises(Failed, match="owner and group have to exist"):
-        write([one], check=False)
+        write([cred], check=False)
 
 
 @pytest.fixture
 def systemctl(monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> list[list[str]]:
-    """What systemd is told; `later.service` is not there yet."""
+    """Record systemctl calls. `later.service` is not installed yet."""
     calls: list[list[str]] = []
 
     def run(argv: list[str]) -> Done:
@@ -149,43 +149,41 @@ def systemctl(monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> list[list[str]
     return calls
 
 
-def test_units_that_are_there_are_told_once_and_a_restart_makes_a_reload_needless(
-    systemctl: list[list[str]], tmp_path: Path
-) -> None:
+def test_loaded_units_are_notified_once_and_restart_replaces_reload(systemctl: list[list[str]], tmp_path: Path) -> None:
     units = [("a.service", "restart"), ("a.service", "reload"), ("b.service", "reload"), ("later.service", "reload")]
-    all_of_them = [
+    all_creds = [
         credential(tmp_path, path=tmp_path / str(number), unit=unit, effect=effect)
         for number, (unit, effect) in enumerate([*units, ("", "reload")])
     ]
-    assert present(all_of_them, check=False) == (True, all_of_them)
+    assert present(all_creds, check=False) == (True, all_creds)
     assert [call for call in systemctl if call[0] != "show"] == [
         ["try-restart", "--", "a.service"],
         ["try-reload-or-restart", "--", "b.service"],
     ]
     systemctl.clear()
-    assert present(all_of_them, check=False) == (False, [])
+    assert present(all_creds, check=False) == (False, [])
     assert not systemctl
 
 
-def test_a_unit_that_a_killed_run_has_not_told_is_told_by_the_next_one(
+def test_next_run_reloads_the_unit_that_a_killed_run_missed(
     systemctl: list[list[str]], monkeypatch: pytest.MonkeyPatch, tmp_path: Path
 ) -> None:
     def die(*, check: bool) -> bool:
         raise KeyboardInterrupt
 
-    one = credential(tmp_path, unit="a.service")
+    cred = credential(tmp_path, unit="a.service")
     with monkeypatch.context() as patched, pytest.raises(KeyboardInterrupt):
         patched.setattr(credentials, "tell", die)
-        present([one], check=False)
-    assert present([one], check=True) == (True, [])
+        present([cred], check=False)
+    assert present([cred], check=True) == (True, [])
     assert not systemctl
-    assert present([one], check=False) == (True, [])
+    assert present([cred], check=False) == (True, [])
     assert systemctl[-1] == ["try-reload-or-restart", "--", "a.service"]
-    assert present([one], check=False) == (False, [])
+    assert present([cred], check=False) == (False, [])
 
 
-class Held:
-    """The keys of a file, as `_elasticsearch/keys.py` has them."""
+class FakeKeys:
+    """A fake of the API keys that `_elasticsearch/keys.py` manages for a credential file."""
 
     def __init__(self, key: dict[str, str] | None) -> None:
         self.key, self.left = key, ""
@@ -203,15 +201,15 @@ class Held:
         return False
 
 
-def test_a_program_gets_a_key_and_one_that_gets_none_is_in_nobodys_way(
+def test_failed_api_key_does_not_block_other_credential_files(
     systemctl: list[list[str]], monkeypatch: pytest.MonkeyPatch, tmp_path: Path
 ) -> None:
     key = {"id": "i", "api_key": "k", "encoded": "aTpr"}
-    held = {"good": Held(key), "bad": Held(None)}
-    monkeypatch.setattr(credentials, "_keys", lambda one, **_: held.get(one.path.name))
-    json_of_it, text, bad, password = (
-        credential(tmp_path, path=tmp_path / name, **given)
-        for name, given in {
+    held = {"good": FakeKeys(key), "bad": FakeKeys(None)}
+    monkeypatch.setattr(credentials, "_keys", lambda cred, **_: held.get(cred.path.name))
+    json_cred, text, bad, password = (
+        credential(tmp_path, path=tmp_path / name, **values)
+        for name, values in {
             "good": {"api_key": KEY},
             "text/good": {"api_key": KEY, "content": "KEY=$encoded"},
             "bad": {"api_key": KEY},
@@ -219,36 +217,36 @@ def test_a_program_gets_a_key_and_one_that_gets_none_is_in_nobodys_way(
         }.items()
     )
     with pytest.raises(Failed, match="postgresql/app: this user may not make API keys"):
-        present([bad, json_of_it, text, password], check=False)
-    assert json_of_it.path.read_text() == '{"id": "i", "api_key": "k", "encoded": "aTpr"}\n'
+        present([bad, json_cred, text, password], check=False)
+    assert json_cred.path.read_text() == '{"id": "i", "api_key": "k", "encoded": "aTpr"}\n'
     assert text.path.read_text() == "KEY=aTpr\n"
     assert "hunter22" in password.path.read_text()
     assert not bad.path.exists()
     assert held["good"].left == "i"
 
 
-def test_a_key_is_tried_instead_of_the_password(monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> None:
-    tried = []
-    monkeypatch.setattr(logins, "get", {"elasticsearch_key": lambda *given: tried.append(given[1:])}.__getitem__)
-    one = credential(tmp_path, api_key=KEY, login=replace(LOGIN, kind="elasticsearch"))
-    assert accepted(one) == f"{one.path} has no API key: run the site"
-    one.path.parent.mkdir()
-    one.path.write_text("KEY=aWRlbnRpdHkwOnYx")
-    assert accepted(one) == ""
-    assert tried == [(host, "identity0", "aWRlbnRpdHkwOnYx") for host in LOGIN.hosts]
+def test_login_check_uses_the_api_key_instead_of_the_password(monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> None:
+    attempts = []
+    monkeypatch.setattr(logins, "get", {"elasticsearch_key": lambda *values: attempts.append(values[1:])}.__getitem__)
+    cred = credential(tmp_path, api_key=KEY, login=replace(LOGIN, kind="elasticsearch"))
+    assert accepted(cred) == f"{cred.path} has no API key: run the site"
+    cred.path.parent.mkdir()
+    cred.path.write_text("KEY=aWRlbnRpdHkwOnYx")
+    assert accepted(cred) == ""
+    assert attempts == [(host, "identity0", "aWRlbnRpdHkwOnYx") for host in LOGIN.hosts]
 
 
-def answering(monkeypatch: pytest.MonkeyPatch, answers: dict[str, Exception | None]) -> None:
+def mock_logins(monkeypatch: pytest.MonkeyPatch, outcomes: dict[str, Exception | None]) -> None:
     def log_in(login: Login, host: str, user: str, password: str) -> None:
         assert (user, password) == ("app_a", "hunter22")
-        if (answer := answers[host]) is not None:
-            raise answer
+        if (outcome := outcomes[host]) is not None:
+            raise outcome
 
     monkeypatch.setattr(logins, "get", {"postgresql": log_in}.__getitem__)
 
 
 @pytest.mark.parametrize(
-    ("answers", "problems_in", "problems_out"),
+    ("outcomes", "accepted_problems", "refused_problems"),
     [
         ((None, None), "", "10.0.0.1, 10.0.0.2: app_a still gets in with the old value of postgresql/app"),
         ((Refused("a: no"), Refused("b: no")), "a: no; b: no", ""),
@@ -258,26 +256,26 @@ def answering(monkeypatch: pytest.MonkeyPatch, answers: dict[str, Exception | No
         ((Failed("a: timed out"), Failed("b: no route")), "a: timed out; b: no route", "a: timed out; b: no route"),
     ],
 )
-def test_every_server_is_asked(
+def test_login_is_checked_on_every_server(
     monkeypatch: pytest.MonkeyPatch,
     tmp_path: Path,
-    answers: tuple[Exception | None, Exception | None],
-    problems_in: str,
-    problems_out: str,
+    outcomes: tuple[Exception | None, Exception | None],
+    accepted_problems: str,
+    refused_problems: str,
 ) -> None:
-    answering(monkeypatch, dict(zip(LOGIN.hosts, answers, strict=True)))
-    one = credential(tmp_path, login=LOGIN)
-    assert accepted(one) == problems_in
-    assert refused(one).startswith(problems_out)
-    assert bool(refused(one)) == bool(problems_out)
+    mock_logins(monkeypatch, dict(zip(LOGIN.hosts, outcomes, strict=True)))
+    cred = credential(tmp_path, login=LOGIN)
+    assert accepted(cred) == accepted_problems
+    assert refused(cred).startswith(refused_problems)
+    assert bool(refused(cred)) == bool(refused_problems)
 
 
-def test_a_service_that_says_nothing_of_logins_is_not_asked(tmp_path: Path) -> None:
+def test_credential_without_login_settings_is_not_checked(tmp_path: Path) -> None:
     assert accepted(credential(tmp_path)) == refused(credential(tmp_path)) == ""
 
 
 @pytest.mark.parametrize(
-    ("kind", "answer", "problems"),
+    ("kind", "outcome", "problems"),
     [
         ("etcd", None, ("", "u: app_a still gets in")),
         ("etcd", client.Refused("no such login", client.INVALID_ARGUMENT), ("no such login", "")),
@@ -291,8 +289,8 @@ def test_a_service_that_says_nothing_of_logins_is_not_asked(tmp_path: Path) -> N
         ("patroni", patroni_rest.AbsentError("nobody answers"), ("nobody answers", "nobody answers")),
     ],
 )
-def test_logins_of_members(
-    monkeypatch: pytest.MonkeyPatch, tmp_path: Path, kind: str, answer: Exception | None, problems: tuple[str, str]
+def test_etcd_and_patroni_logins_tell_rejection_from_other_errors(
+    monkeypatch: pytest.MonkeyPatch, tmp_path: Path, kind: str, outcome: Exception | None, problems: tuple[str, str]
 ) -> None:
     class Client:
         urls = ("https://u",)
@@ -302,19 +300,19 @@ def test_logins_of_members(
 
         def post(self, path: str, body: dict[str, str]) -> None:
             assert (path, body) == ("auth/authenticate", {"name": "app_a", "password": "hunter22"})
-            if answer:
-                raise answer
+            if outcome:
+                raise outcome
 
         def knows(self, key: str, user: str) -> None:
             assert (key, user) == ("hunter22\n", "app_a")
-            if answer:
-                raise answer
+            if outcome:
+                raise outcome
 
         def request(self, *_: Any, **__: Any) -> None:
-            if answer:
-                raise answer
+            if outcome:
+                raise outcome
 
     monkeypatch.setattr(client, "Client", Client)
     monkeypatch.setattr(patroni_rest, "Client", Client)
-    one = credential(tmp_path, login=Login(kind, "", ("u",), 0, "", "/ca", "/certificate", "/key"))
-    assert (accepted(one), refused(one).split(" with")[0]) == problems
+    cred = credential(tmp_path, login=Login(kind, "", ("u",), 0, "", "/ca", "/certificate", "/key"))
+    assert (accepted(cred), refused(cred).split(" with")[0]) == problems

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Against servers of our own, since what is judged is what TLS does."""
+"""CA trust checks. They run against local TLS servers, because they depend on real TLS behavior."""
 
 from __future__ import annotations
 
@@ -50,7 +50,7 @@ OLD, NEW, OTHER = Ca(), Ca(), Ca()
 
 @contextlib.contextmanager
 def serving(directory: Path, chain: str, roots: str | None, *, postgresql: bool = False) -> Iterator[Port]:
-    """A server that serves a chain and, when roots are given, wants a client's certificate."""
+    """Run a TLS server with this chain. If roots are given, it requires a client certificate."""
     file = directory / "served.pem"
     file.write_text(chain)
     context = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
@@ -84,13 +84,13 @@ def serving(directory: Path, chain: str, roots: str | None, *, postgresql: bool 
         thread.join()
 
 
-def question(port: Port, asked: Ca, today: Ca) -> Question:
-    probes = {"probe": asked.leaf, "current": today.leaf, "stranger": OTHER.leaf}
-    return Question((port,), probes, today.intermediate.certificate)
+def question(port: Port, probed: Ca, current_ca: Ca) -> Question:
+    probes = {"probe": probed.leaf, "current": current_ca.leaf, "stranger": OTHER.leaf}
+    return Question((port,), probes, current_ca.intermediate.certificate)
 
 
 def host(directory: Path, roots: str, chain: str) -> Path:
-    """The files of a host."""
+    """Write a host's CA and certificate files."""
     (directory / "pki/db").mkdir(parents=True)
     for file in ("ca.crt", "pki/db/ca.crt"):
         (directory / file).write_text(roots)
@@ -98,11 +98,11 @@ def host(directory: Path, roots: str, chain: str) -> Path:
     return directory
 
 
-BOTH = OLD.root.certificate + NEW.root.certificate
+BOTH_ROOTS = OLD.root.certificate + NEW.root.certificate
 
 
 @pytest.mark.parametrize("postgresql", [False, True])
-def test_a_rotation_as_a_host_sees_it(tmp_path: Path, postgresql: bool) -> None:
+def test_trust_checks_report_each_phase_of_a_ca_rotation(tmp_path: Path, postgresql: bool) -> None:
     base = host(tmp_path / "etc", OLD.root.certificate, OLD.leaf)
     with serving(tmp_path, OLD.leaf, OLD.root.certificate, postgresql=postgresql) as port:
         problems = accepted(question(port, NEW, OLD), 0, base)
@@ -116,8 +116,8 @@ def test_a_rotation_as_a_host_sees_it(tmp_path: Path, postgresql: bool) -> None:
         assert [problem.partition(":")[0] for problem in problems] == [f"{base}/pki/db/db.crt", "db/server"]
         assert served(question(port, OLD, OLD), 0, base) == []
         assert refused(question(port, NEW, OLD), 0, base) == []
-    base = host(tmp_path / "both", BOTH, NEW.leaf)
-    with serving(tmp_path, NEW.leaf, BOTH, postgresql=postgresql) as port:
+    base = host(tmp_path / "both", BOTH_ROOTS, NEW.leaf)
+    with serving(tmp_path, NEW.leaf, BOTH_ROOTS, postgresql=postgresql) as port:
         assert accepted(question(port, NEW, OLD), 0, base) == []
         assert served(question(port, OLD, NEW), 0, base) == []
         problems = refused(question(port, OLD, NEW), 0, base)
@@ -128,28 +128,30 @@ def test_a_rotation_as_a_host_sees_it(tmp_path: Path, postgresql: bool) -> None:
 
 
 def test_a_new_intermediate_under_the_same_root_is_another_ca(tmp_path: Path) -> None:
-    again = leaf(make_intermediate("lab", OLD.root, NOW))
+    reissued = leaf(make_intermediate("lab", OLD.root, NOW))
     client = tmp_path / "client.pem"
     client.write_text(OLD.leaf)
-    with serving(tmp_path, again, OLD.root.certificate) as port:
+    with serving(tmp_path, reissued, OLD.root.certificate) as port:
         assert "another CA" in handshake(port, client, OLD.intermediate.certificate)
         assert handshake(port, client) == ""
 
 
-def test_a_port_that_looks_at_no_certificate_refuses_none(tmp_path: Path) -> None:
+def test_port_without_client_auth_passes_the_old_ca_refusal_check(tmp_path: Path) -> None:
     base = host(tmp_path / "etc", NEW.root.certificate, NEW.leaf)
     with serving(tmp_path, NEW.leaf, None) as port:
         assert refused(question(port, OLD, NEW), 0, base) == []
 
 
-def test_a_port_where_nobody_answers_has_proved_nothing(tmp_path: Path) -> None:
+def test_closed_port_fails_every_trust_check(tmp_path: Path) -> None:
     base = host(tmp_path / "etc", NEW.root.certificate, NEW.leaf)
     with serving(tmp_path, NEW.leaf, None) as port:
         pass
-    for ask in (accepted, served, refused):
-        assert "refused" in "".join(ask(question(port, OLD if ask is refused else NEW, NEW), 0, base))
+    for check in (accepted, served, refused):
+        assert "refused" in "".join(check(question(port, OLD if check is refused else NEW, NEW), 0, base))
 
 
-def test_a_host_without_roots_trusts_nobody(tmp_path: Path) -> None:
-    asked = Question((), {"probe": NEW.leaf, "current": NEW.leaf, "stranger": OTHER.leaf}, NEW.intermediate.certificate)
-    assert accepted(asked, 0, tmp_path) == [f"{tmp_path}/ca.crt: does not trust the new CA"]
+def test_host_without_a_ca_file_does_not_trust_the_new_ca(tmp_path: Path) -> None:
+    probed = Question(
+        (), {"probe": NEW.leaf, "current": NEW.leaf, "stranger": OTHER.leaf}, NEW.intermediate.certificate
+    )
+    assert accepted(probed, 0, tmp_path) == [f"{tmp_path}/ca.crt: does not trust the new CA"]

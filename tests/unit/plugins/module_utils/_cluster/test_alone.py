@@ -18,7 +18,7 @@ file = open(sys.argv[1], "a"); fcntl.flock(file, fcntl.LOCK_EX); print(flush=Tru
 """
 
 
-def test_another_process_is_waited_for_until_it_ends(tmp_path: Path) -> None:
+def test_host_lock_is_refused_until_the_holding_process_exits(tmp_path: Path) -> None:
     lock = tmp_path / "lock"
     with subprocess.Popen([sys.executable, "-c", HOLD, str(lock)], stdout=subprocess.PIPE) as other:
         assert other.stdout is not None
@@ -30,7 +30,7 @@ def test_another_process_is_waited_for_until_it_ends(tmp_path: Path) -> None:
             assert other.wait(30) != 0
 
 
-def test_no_run_starts_what_a_restore_keeps_stopped(tmp_path: Path) -> None:
+def test_units_held_by_a_restore_are_refused_until_released(tmp_path: Path) -> None:
     units = ["kubelet.service", "other.service"]
     check_held(units, tmp_path / "held")
     hold("kubernetes", units[:1], tmp_path / "held")

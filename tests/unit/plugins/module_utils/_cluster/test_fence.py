@@ -22,7 +22,7 @@ def bob(token: int) -> Lease:
 
 
 @pytest.mark.parametrize(
-    ("held", "wanted", "now", "gone", "says"),
+    ("held", "wanted", "now", "gone", "message"),
     [
         (None, bob(1), NOW, frozenset(), ""),
         (HELD, Lease(HELD.controller, 7, NOW + 900), NOW, frozenset(), ""),
@@ -34,16 +34,18 @@ def bob(token: int) -> Lease:
         (HELD, bob(6), NOW, None, "has taken the rotation over"),
     ],
 )
-def test_who_may_rotate(held: Lease | None, wanted: Lease, now: float, gone: frozenset[str] | None, says: str) -> None:
-    answer = judge(held, wanted, now, gone)
-    assert says in answer
-    assert bool(says) == bool(answer)
+def test_rotation_lease_is_refused_for_live_holder_or_stale_token(
+    held: Lease | None, wanted: Lease, now: float, gone: frozenset[str] | None, message: str
+) -> None:
+    refusal = judge(held, wanted, now, gone)
+    assert message in refusal
+    assert bool(message) == bool(refusal)
 
 
-def test_the_host_keeps_the_last_one_that_it_granted(tmp_path: Path) -> None:
+def test_host_persists_the_last_granted_lease(tmp_path: Path) -> None:
     root = tmp_path / "rotation"
-    mine = Lease("alice@laptop, process 1", 5, time.time() + 60)
-    take("postgresql", mine, root=root)
+    alice_lease = Lease("alice@laptop, process 1", 5, time.time() + 60)
+    take("postgresql", alice_lease, root=root)
     assert json.loads((root / "postgresql.json").read_text())["token"] == 5
     assert stat.S_IMODE(root.stat().st_mode) == 0o700
     with pytest.raises(Failed, match="alice@laptop, process 1 is at work"):
@@ -51,16 +53,16 @@ def test_the_host_keeps_the_last_one_that_it_granted(tmp_path: Path) -> None:
     take("redis", Lease("bob@desk, process 2", 1, time.time() + 60), root=root)
     take("postgresql", Lease("bob@desk, process 2", 6, time.time() + 60), gone=None, root=root)
     with pytest.raises(Failed, match="bob@desk, process 2 has taken the rotation over"):
-        take("postgresql", mine, root=root)
+        take("postgresql", alice_lease, root=root)
 
 
-def test_a_file_that_makes_no_sense_keeps_nobody_out(tmp_path: Path) -> None:
+def test_corrupt_lease_file_does_not_block_a_new_lease(tmp_path: Path) -> None:
     (tmp_path / "etcd.json").write_text('{"controller": "alice"')
     take("etcd", Lease("bob", 1, time.time() + 60), root=tmp_path)
     assert json.loads((tmp_path / "etcd.json").read_text())["controller"] == "bob"
 
 
-def test_errors(tmp_path: Path) -> None:
+def test_invalid_owner_name_or_unusable_lease_directory_fails(tmp_path: Path) -> None:
     with pytest.raises(Failed, match=r"'\.\./etc' is no name"):
         take("../etc", HELD, root=tmp_path)
     (tmp_path / "file").touch()

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""When empty hosts are no reason to begin an empty cluster."""
+"""When empty hosts must not bootstrap an empty cluster, and when a new cluster needs an initial backup."""
 
 from __future__ import annotations
 
@@ -12,42 +12,56 @@ from ansible_collections.holdfast.platform.plugins.module_utils._cluster.give_up
 from ansible_collections.holdfast.platform.plugins.module_utils._copies.restic import Copy, Settings
 
 SETTINGS = Settings("etcd", "north-etcd", ["true"], {"a": "sftp:a:", "b": "sftp:b:"}, "/p", "/s", 3600, {"hourly": 24})
-COPIES = [Copy("b", "cccccccc33", 5002.0), Copy("b", "aaaaaaaa11", 1000.0)]
+BACKUPS = [Copy("b", "cccccccc33", 5002.0), Copy("b", "aaaaaaaa11", 1000.0)]
 
 
 @pytest.mark.parametrize(
-    ("copies", "names"),
+    ("backups", "names"),
     [
-        pytest.param({"a": [], "b": []}, [], id="the first day of a site"),
-        pytest.param({"a": [], "b": COPIES}, ["etcd/cccccccc"], id="a store was replaced"),
-        pytest.param({"a": [Copy("a", "bbbbbbbb22", 5000.0)], "b": COPIES}, ["etcd/cccccccc"], id="both"),
-        pytest.param({"a": "no route to host", "b": []}, ["etcd/a"], id="a store that is silent may have some"),
-        pytest.param({"a": "no route", "b": COPIES}, ["etcd/cccccccc", "etcd/a"], id="all is told"),
+        pytest.param({"a": [], "b": []}, [], id="new site"),
+        pytest.param({"a": [], "b": BACKUPS}, ["etcd/cccccccc"], id="one backup store was replaced"),
+        pytest.param(
+            {"a": [Copy("a", "bbbbbbbb22", 5000.0)], "b": BACKUPS},
+            ["etcd/cccccccc"],
+            id="both backup stores have backups",
+        ),
+        pytest.param({"a": "no route to host", "b": []}, ["etcd/a"], id="unreachable backup store may have backups"),
+        pytest.param(
+            {"a": "no route", "b": BACKUPS},
+            ["etcd/cccccccc", "etcd/a"],
+            id="backups and unreachable backup store are both reported",
+        ),
     ],
 )
-def test_an_older_cluster(copies: dict[str, list[Copy] | str], names: list[str]) -> None:
-    losses = older(SETTINGS, copies)
+def test_previous_cluster_backups_require_data_loss_confirmation(
+    backups: dict[str, list[Copy] | str], names: list[str]
+) -> None:
+    losses = older(SETTINGS, backups)
     assert [loss.name for loss in losses] == names
     assert withheld(losses, names) == []
 
 
-def test_both_ways_out_are_named() -> None:
-    (said,) = withheld(older(SETTINGS, {"a": [], "b": COPIES}), ["etcd/aaaaaaaa"])
-    assert "copies of an older etcd, the newest of 1970-01-01T01:23:22Z in b" in said
-    assert "holdfast restore etcd" in said
-    assert "site_give_up=etcd/cccccccc" in said
+def test_refusal_names_restore_and_data_loss_confirmation() -> None:
+    (message,) = withheld(older(SETTINGS, {"a": [], "b": BACKUPS}), ["etcd/aaaaaaaa"])
+    assert "copies of an older etcd, the newest of 1970-01-01T01:23:22Z in b" in message
+    assert "holdfast restore etcd" in message
+    assert "site_give_up=etcd/cccccccc" in message
 
 
 @pytest.mark.parametrize(
-    ("copies", "given_up", "lacks"),
+    ("backups", "confirmed", "needs_backup"),
     [
-        pytest.param({"a": [], "b": []}, [], True, id="the first day of a site"),
-        pytest.param({"a": [], "b": COPIES}, [], True, id="a new store"),
-        pytest.param({"a": "no route", "b": COPIES}, [], True, id="a silent store"),
-        pytest.param({"a": COPIES, "b": COPIES}, [], False, id="a member that joins"),
-        pytest.param({"a": COPIES, "b": COPIES}, ["etcd/cccccccc"], True, id="in the place of one that was given up"),
-        pytest.param({"a": COPIES, "b": COPIES}, ["etcd/aaaaaaaa"], False, id="it has a newer copy already"),
+        pytest.param({"a": [], "b": []}, [], True, id="new site"),
+        pytest.param({"a": [], "b": BACKUPS}, [], True, id="new backup store"),
+        pytest.param({"a": "no route", "b": BACKUPS}, [], True, id="unreachable backup store"),
+        pytest.param({"a": BACKUPS, "b": BACKUPS}, [], False, id="joining member"),
+        pytest.param(
+            {"a": BACKUPS, "b": BACKUPS}, ["etcd/cccccccc"], True, id="replaces a cluster whose loss was confirmed"
+        ),
+        pytest.param({"a": BACKUPS, "b": BACKUPS}, ["etcd/aaaaaaaa"], False, id="newer backup already exists"),
     ],
 )
-def test_who_needs_a_first_copy(copies: dict[str, list[Copy] | str], given_up: list[str], *, lacks: bool) -> None:
-    assert uncopied(SETTINGS, copies, given_up) is lacks
+def test_initial_backup_is_needed_if_backups_are_missing_or_abandoned(
+    backups: dict[str, list[Copy] | str], confirmed: list[str], *, needs_backup: bool
+) -> None:
+    assert uncopied(SETTINGS, backups, confirmed) is needs_backup

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What a person has to name, and what counts as named."""
+"""Data loss confirmation: which losses the operator must name, and what counts as a match."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ OLD = Loss("namespace/old", "the namespace old holds 1 object of others")
 
 
 @pytest.mark.parametrize(
-    ("losses", "given_up", "names"),
+    ("losses", "confirmed", "names"),
     [
         ([], [], []),
         ([SHOP, OLD], [], ["namespace/shop", "namespace/old"]),
@@ -22,10 +22,12 @@ OLD = Loss("namespace/old", "the namespace old holds 1 object of others")
         ([SHOP], ["namespace/shop", "namespace/other"], []),
         ([SHOP], ["shop", "namespace/*", "yes", "namespace/SHOP"], ["namespace/shop"]),
     ],
-    ids=["nothing is lost", "nothing is named", "one is", "all are", "nearly"],
+    ids=["no losses", "none confirmed", "one confirmed", "all confirmed", "inexact names"],
 )
-def test_each_loss_is_named(losses: list[Loss], given_up: list[str], names: list[str]) -> None:
-    reasons = withheld(losses, given_up)
+def test_each_loss_must_be_confirmed_by_its_exact_name(
+    losses: list[Loss], confirmed: list[str], names: list[str]
+) -> None:
+    reasons = withheld(losses, confirmed)
     assert len(reasons) == len(names)
     for reason, name in zip(reasons, names, strict=True):
         assert f"site_give_up={name} " in reason

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The sequence in which a member is stopped, with a cluster and a lock that are made up."""
+"""The guard's sequence for stopping a member, tested with a fake cluster and lock."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ from ansible_collections.holdfast.platform.plugins.module_utils._host.run import
 
 @dataclass
 class Cluster:
-    """A cluster, its lock and its time in one. What happens to it is in `log`; `later` holds changes by second."""
+    """A fake cluster, lock and clock in one object. `log` records events; `later` schedules changes by second."""
 
     leader: str = "b"
     heir: str = "c"
@@ -103,48 +103,48 @@ class Cluster:
         for moment in [moment for moment in self.later if moment <= self.now]:
             self.later.pop(moment)(self)
 
-    def stop(self, **wish: Any) -> str:
+    def stop(self, **options: Any) -> str:
         clock = wait.Clock(lambda: self.now, self.sleep)
-        wanted = guard.Stop("a", timeout=30, **wish)
+        wanted = guard.Stop("a", timeout=30, **options)
         return guard.stop(self, self, wanted, lambda: self.log.append("act"), clock)
 
 
-MINE = Holder("mine", "b", 1, "noon")
-THEIRS = Holder("alice@laptop, process 7", "c", 2, "noon")
+SAME_RUN = Holder("mine", "b", 1, "noon")
+OTHER_RUN = Holder("alice@laptop, process 7", "c", 2, "noon")
 
 
-def test_a_follower() -> None:
+def test_follower_stops_under_the_lock_without_switchover() -> None:
     cluster = Cluster()
     assert cluster.stop() == ""
     assert cluster.log == ["announce", "take at 0", "act", "let go"]
 
 
-def test_a_leader_lets_the_others_go_first_and_hands_over() -> None:
+def test_leader_waits_for_other_members_then_switches_over() -> None:
     cluster = Cluster(leader="a", queue=["b"], later={20: lambda cluster: cluster.queue.clear()})
     assert cluster.stop() == "c"
     assert cluster.log == ["announce", "take at 20", "a to c", "act", "let go"]
 
 
-def test_a_leader_alone_waits_a_moment() -> None:
+def test_leader_waits_briefly_even_when_no_member_is_queued() -> None:
     cluster = Cluster(leader="a")
     cluster.stop()
     assert cluster.log[1] == f"take at {guard.COURTESY}"
 
 
-@pytest.mark.parametrize(("wish", "heir"), [({"leader": False}, "c"), ({}, "")])
-def test_a_leader_that_need_not_or_can_not_hand_over(wish: dict[str, bool], heir: str) -> None:
+@pytest.mark.parametrize(("options", "heir"), [({"leader": False}, "c"), ({}, "")])
+def test_switchover_is_skipped_if_not_requested_or_no_successor(options: dict[str, bool], heir: str) -> None:
     cluster = Cluster(leader="a", heir=heir)
-    assert cluster.stop(**wish) == ""
+    assert cluster.stop(**options) == ""
     assert cluster.log[2:] == ["act", "let go"]
 
 
-def test_a_member_that_is_down_needs_nobodys_leave() -> None:
-    cluster = Cluster(is_down=True, against=["no quorum"], holder=THEIRS)
+def test_member_that_is_down_skips_the_lock_and_checks() -> None:
+    cluster = Cluster(is_down=True, against=["no quorum"], holder=OTHER_RUN)
     cluster.stop()
     assert cluster.log == ["act"]
 
 
-def test_all_reasons_and_nothing_done() -> None:
+def test_refusal_lists_all_reasons_and_stops_nothing() -> None:
     cluster = Cluster(against=["c is down", "alarm NOSPACE"])
     with pytest.raises(guard.Refused, match=r"^a may not stop now: c is down; alarm NOSPACE$") as refusal:
         cluster.stop()
@@ -153,30 +153,30 @@ def test_all_reasons_and_nothing_done() -> None:
     assert cluster.now == guard.PATIENCE
 
 
-def test_a_reason_that_goes_away() -> None:
+def test_member_stops_once_the_blocking_reason_clears() -> None:
     cluster = Cluster(against=["c is starting"], later={5: lambda cluster: cluster.against.clear()})
     cluster.stop()
     assert "act" in cluster.log
 
 
-@pytest.mark.parametrize(("more", "done"), [([], True), (["c is down"], False)])
-def test_what_ends_by_itself_is_waited_for_longer(more: list[str], done: bool) -> None:
-    late = guard.PATIENCE + 5  # within the 30 seconds that a member has
+@pytest.mark.parametrize(("other_reasons", "stops"), [([], True), (["c is down"], False)])
+def test_guard_waits_longer_only_if_all_reasons_are_transient(other_reasons: list[str], stops: bool) -> None:
+    late = guard.PATIENCE + 5  # within the member's 30-second timeout
     cluster = Cluster(
-        against=[guard.Passing("copies are on their way"), *more], later={late: lambda c: c.against.clear()}
+        against=[guard.Passing("copies are on their way"), *other_reasons], later={late: lambda c: c.against.clear()}
     )
-    if done:
+    if stops:
         cluster.stop()
     else:
         with pytest.raises(guard.Refused, match="c is down"):
             cluster.stop()
-    assert ("act" in cluster.log) == done
+    assert ("act" in cluster.log) == stops
 
 
-@pytest.mark.parametrize(("comes", "seconds"), [(True, 25), (False, 30)])
-def test_a_member_that_starts_is_waited_for_as_long_as_it_may_take(comes: bool, seconds: int) -> None:
+@pytest.mark.parametrize(("recovers", "seconds"), [(True, 25), (False, 30)])
+def test_guard_waits_for_a_starting_member_until_the_timeout(recovers: bool, seconds: int) -> None:
     cluster = Cluster(against=["c does not answer"], on_their_way=["c"])
-    if comes:
+    if recovers:
         cluster.later[25] = lambda cluster: cluster.against.clear()
         cluster.stop()
     else:
@@ -185,7 +185,7 @@ def test_a_member_that_starts_is_waited_for_as_long_as_it_may_take(comes: bool, 
     assert cluster.now == seconds
 
 
-def test_a_member_whose_start_has_failed_is_no_longer_waited_for() -> None:
+def test_guard_stops_waiting_for_a_member_that_failed_to_start() -> None:
     cluster = Cluster(
         against=["c does not answer"], on_their_way=["c"], later={22: lambda cluster: cluster.on_their_way.clear()}
     )
@@ -194,31 +194,31 @@ def test_a_member_whose_start_has_failed_is_no_longer_waited_for() -> None:
     assert cluster.now == 22
 
 
-def test_the_same_run_is_waited_for() -> None:
-    cluster = Cluster(holder=MINE, later={300: lambda cluster: setattr(cluster, "holder", None)})
+def test_guard_waits_for_a_lock_held_by_the_same_run() -> None:
+    cluster = Cluster(holder=SAME_RUN, later={300: lambda cluster: setattr(cluster, "holder", None)})
     cluster.stop()
     assert cluster.log == ["announce", "take at 300", "act", "let go"]
 
 
-def test_another_run_is_refused_after_a_dead_one_would_have_let_go() -> None:
-    cluster = Cluster(holder=THEIRS)
-    words = (
+def test_stop_is_refused_when_another_run_outlasts_the_lock_timeout() -> None:
+    cluster = Cluster(holder=OTHER_RUN)
+    message = (
         r"another controller is at work: alice@laptop, process 7 holds the lock for c \(process 2 there\) since noon"
     )
-    with pytest.raises(guard.Refused, match=words):
+    with pytest.raises(guard.Refused, match=message):
         cluster.stop()
     assert cluster.log == ["announce", "let go"]
     assert cluster.patience < cluster.now < 2 * cluster.patience
 
 
-def test_a_lock_that_can_not_be_asked_for() -> None:
+def test_lock_error_is_reported_with_the_cluster_reasons() -> None:
     cluster = Cluster(broken=True, against=["alarm NOSPACE"])
     with pytest.raises(guard.Refused, match="alarm NOSPACE; no space"):
         cluster.stop()
     assert cluster.log == ["let go"]
 
 
-def test_a_lock_that_was_lost() -> None:
+def test_member_is_not_stopped_after_the_lock_is_lost() -> None:
     cluster = Cluster(lost=True)
     with pytest.raises(Failed, match="lost"):
         cluster.stop()
@@ -226,7 +226,7 @@ def test_a_lock_that_was_lost() -> None:
 
 
 @pytest.mark.parametrize("against", [[], ["c does not serve"]])
-def test_without_a_lock_the_cluster_is_asked_all_the_same(against: list[str]) -> None:
+def test_cluster_is_checked_even_without_a_lock(against: list[str]) -> None:
     cluster = Cluster(against=against)
     clock = wait.Clock(lambda: cluster.now, cluster.sleep)
     assert guard.foresee(cluster, Unlocked(), "a") == against
@@ -235,14 +235,14 @@ def test_without_a_lock_the_cluster_is_asked_all_the_same(against: list[str]) ->
     assert cluster.log == ([] if against else ["act"])
 
 
-def test_a_member_that_does_not_come_back() -> None:
+def test_stop_fails_when_the_member_does_not_resync() -> None:
     cluster = Cluster(lacks=["a does not stream"])
     with pytest.raises(Failed, match="a is not back in sync after 30 s: a does not stream"):
         cluster.stop()
     assert cluster.log[-2:] == ["act", "let go"]
 
 
-def test_a_member_that_is_not_to_come_back() -> None:
+def test_permanent_stop_does_not_wait_for_resync() -> None:
     cluster = Cluster(lacks=["a is stopped"])
     cluster.stop(returns=False)
     assert cluster.log[-2:] == ["act", "let go"]
@@ -251,20 +251,20 @@ def test_a_member_that_is_not_to_come_back() -> None:
 @pytest.mark.parametrize(
     ("cluster", "reasons"),
     [
-        pytest.param(Cluster(), [], id="it may"),
-        pytest.param(Cluster(is_down=True, against=["no quorum"], holder=THEIRS), [], id="it is down anyway"),
+        pytest.param(Cluster(), [], id="stop is allowed"),
+        pytest.param(Cluster(is_down=True, against=["no quorum"], holder=OTHER_RUN), [], id="member is already down"),
         pytest.param(
-            Cluster(against=["c is down"], holder=THEIRS),
-            ["c is down", f"another controller is at work: {THEIRS}"],
+            Cluster(against=["c is down"], holder=OTHER_RUN),
+            ["c is down", f"another controller is at work: {OTHER_RUN}"],
             id="two reasons",
         ),
         pytest.param(
             Cluster(against=["alarm NOSPACE"], broken=True),
             ["alarm NOSPACE", "the cluster's lock in etcd can't be asked for: no space"],
-            id="no lock to be had",
+            id="lock is unavailable",
         ),
     ],
 )
-def test_what_check_mode_foresees(cluster: Cluster, reasons: list[str]) -> None:
+def test_check_mode_predicts_the_refusal_reasons(cluster: Cluster, reasons: list[str]) -> None:
     assert guard.foresee(cluster, cluster, "a") == reasons
-    assert (cluster.log, cluster.now) == ([], 0.0), "nothing is taken or waited for"
+    assert (cluster.log, cluster.now) == ([], 0.0), "check mode must not take the lock or wait"

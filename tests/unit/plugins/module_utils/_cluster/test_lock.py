@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The lock of an operation of many steps, in an etcd that is made up."""
+"""The cluster lock for multi-step operations, tested with a fake etcd."""
 
 from __future__ import annotations
 
@@ -18,8 +18,10 @@ LOCK = text("/guard/lock")
 
 
 class Etcd:
-    """The lock, a key bound to a lease, and seconds that pass when somebody waits. A lease in `renewed` never runs out.
-    `others` has keys without a lease."""
+    """A fake etcd in which the lock is a key bound to a lease. Time advances only in `sleep`.
+
+    Leases in `renewed` never expire. `others` holds the keys without a lease.
+    """
 
     def __init__(self) -> None:
         self.value: dict[str, str] | None = None
@@ -62,8 +64,8 @@ class Etcd:
             self.value = None
 
     def sleep(self, seconds: float) -> None:
-        for lease, left in self.leases.items():
-            self.leases[lease] = LEASE if lease in self.renewed else max(0, left - int(seconds))
+        for lease, ttl in self.leases.items():
+            self.leases[lease] = LEASE if lease in self.renewed else max(0, ttl - int(seconds))
             if not self.leases[lease]:
                 self.end(lease)
 
@@ -77,7 +79,7 @@ def lock(etcd: Any, controller: str = "alice", host: str = "a") -> Lock:
     return Lock(etcd, etcd, "/guard/", controller, host)
 
 
-def test_the_steps_of_a_run_share_one_lease_until_it_is_released(etcd: Etcd) -> None:
+def test_steps_of_a_run_share_one_lease_until_release(etcd: Etcd) -> None:
     first, second = lock(etcd), lock(etcd, host="b")
     first.join()
     second.join()  # on another host, at the same time
@@ -89,7 +91,7 @@ def test_the_steps_of_a_run_share_one_lease_until_it_is_released(etcd: Etcd) -> 
     assert etcd.value is None
 
 
-def test_a_live_run_is_refused_as_soon_as_it_renews(etcd: Etcd) -> None:
+def test_join_is_refused_as_soon_as_the_holder_renews_its_lease(etcd: Etcd) -> None:
     holder = lock(etcd, "bob")
     holder.join()
     etcd.leases["1"] = 28
@@ -105,22 +107,23 @@ def test_a_live_run_is_refused_as_soon_as_it_renews(etcd: Etcd) -> None:
         lock(etcd).join(sleep)
     assert len(waited) == 3
     lock(etcd).release()
-    assert etcd.value is not None, "another run's lock stays"
+    assert etcd.value is not None, "another run's lock must not be released"
     holder.leave()
 
 
-def test_a_dead_run_lets_go_when_its_lease_runs_out(etcd: Etcd) -> None:
+def test_lock_of_a_dead_run_is_acquired_after_its_lease_expires(etcd: Etcd) -> None:
     dead = lock(etcd, "bob")
     dead.join()
     dead.leave()
-    mine = lock(etcd)
-    mine.join(etcd.sleep)
+    own_lock = lock(etcd)
+    own_lock.join(etcd.sleep)
     assert etcd.value is not None
     assert etcd.value["lease"] == "2"
-    mine.leave()
+    own_lock.leave()
 
 
-def test_a_run_that_ends_while_one_waits_may_have_changed_everything(etcd: Etcd) -> None:
+def test_join_fails_when_another_run_finishes_during_the_wait(etcd: Etcd) -> None:
+    """The other run may have changed everything."""
     other = lock(etcd, "bob")
     other.join()
     other.leave()
@@ -134,66 +137,66 @@ def test_a_run_that_ends_while_one_waits_may_have_changed_everything(etcd: Etcd)
 
 
 def turn(etcd: Etcd, host: str, controller: str = "alice", *, stops: bool = True, fails: bool = False) -> None:
-    with lock(etcd, controller, host) as mine:
-        mine.announce()
-        assert mine.take() is None
+    with lock(etcd, controller, host) as own_lock:
+        own_lock.announce()
+        assert own_lock.take() is None
         if stops:
-            mine.insist()
+            own_lock.insist()
         if fails:
             raise Failed(f"{host} does not serve")
 
 
-def test_after_a_member_that_failed_no_other_one_of_the_run_gets_a_turn(etcd: Etcd) -> None:
+def test_failed_member_blocks_the_remaining_members_of_the_run(etcd: Etcd) -> None:
     with pytest.raises(Failed, match="a does not serve"):
         turn(etcd, "a", fails=True)
     for _ in range(2):
         with pytest.raises(Failed, match="a had its turn before in this run, and failed"):
             turn(etcd, "b")
-    assert etcd.value is None, "the lock is let go"
+    assert etcd.value is None, "the lock must be released"
     turn(etcd, "b", "alice, once more")
 
 
-def test_what_was_refused_before_anything_stopped_keeps_nobody_back(etcd: Etcd) -> None:
+def test_failure_before_the_stop_does_not_block_other_members(etcd: Etcd) -> None:
     with pytest.raises(Failed, match="a does not serve"):
         turn(etcd, "a", stops=False, fails=True)
     turn(etcd, "b")
 
 
-def test_a_lock_that_was_taken_without_an_answer_is_ours(etcd: Etcd) -> None:
-    mine = lock(etcd)
-    mine.announce()
-    assert mine.take() is None
-    assert mine.take() is None, "the client asks again, and finds its own key"
-    neighbour = lock(etcd, host="b")
-    neighbour.announce()
-    holder = neighbour.take()
+def test_retried_take_recognizes_its_own_lock(etcd: Etcd) -> None:
+    own_lock = lock(etcd)
+    own_lock.announce()
+    assert own_lock.take() is None
+    assert own_lock.take() is None, "a client that retries after a lost response must recognize its own key"
+    neighbor = lock(etcd, host="b")
+    neighbor.announce()
+    holder = neighbor.take()
     assert holder is not None
     assert holder.host == "a"
 
 
-def test_others_know_of_a_member_that_starts_until_it_has_ended() -> None:
-    told: dict[str, str] = {}
+def test_starting_member_is_visible_to_others_until_start_ends() -> None:
+    keys_by_lease: dict[str, str] = {}
 
-    class Told:
-        """Keys by the lease that they end with."""
+    class LeasedKeys:
+        """A fake etcd that stores each key under its lease and deletes it when the lease is revoked."""
 
         def post(self, path: str, body: Mapping[str, Any]) -> dict[str, Any]:
             if path == "kv/put":
-                told[body["lease"]] = body["key"]
+                keys_by_lease[body["lease"]] = body["key"]
             elif path == "lease/revoke":
-                told.pop(body["ID"])
-            return {"ID": "7", "kvs": [{"key": key} for key in told.values()]}
+                keys_by_lease.pop(body["ID"])
+            return {"ID": "7", "kvs": [{"key": key} for key in keys_by_lease.values()]}
 
-    with lock(Told(), host="b").starting():
-        assert lock(Told()).coming() == ["b"]
-        assert lock(Told(), host="b").coming() == []
-    assert lock(Told()).coming() == []
+    with lock(LeasedKeys(), host="b").starting():
+        assert lock(LeasedKeys()).coming() == ["b"]
+        assert lock(LeasedKeys(), host="b").coming() == []
+    assert lock(LeasedKeys()).coming() == []
 
 
-def test_a_member_starts_where_etcd_does_not_answer() -> None:
-    class Dead:
+def test_member_can_start_while_etcd_is_unreachable() -> None:
+    class UnreachableEtcd:
         def post(self, *_: Any) -> dict[str, Any]:
             raise Failed("no endpoint answers")
 
-    with lock(Dead()).starting():
-        assert lock(Dead(), host="b").coming() == []
+    with lock(UnreachableEtcd()).starting():
+        assert lock(UnreachableEtcd(), host="b").coming() == []

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""One member: the steps that its units need, and how it is asked whether it serves."""
+"""A single member: the steps that its systemd units need, and its readiness probe."""
 
 from __future__ import annotations
 
@@ -45,7 +45,7 @@ JOB = Unit("backup.service", "loaded", "inactive", "static", "oneshot")
         (replace(JOB, remains="yes", active="active"), True),
     ],
 )
-def test_whether_a_unit_runs(unit: Unit, runs: bool) -> None:
+def test_unit_counts_as_running_if_active_or_a_finished_oneshot(unit: Unit, runs: bool) -> None:
     assert unit.runs is runs
 
 
@@ -60,7 +60,7 @@ def test_whether_a_unit_runs(unit: Unit, runs: bool) -> None:
         pytest.param(
             [NEW], {"etcd.service": "restart"}, ["enable etcd.service", "start etcd.service"], id="fresh host"
         ),
-        pytest.param([DOWN], {"etcd.service": "reload"}, ["start etcd.service"], id="a start makes any effect true"),
+        pytest.param([DOWN], {"etcd.service": "reload"}, ["start etcd.service"], id="start satisfies any effect"),
         ([replace(UP, active="failed")], {}, ["start etcd.service"]),
         ([replace(UP, enabled="disabled")], {}, ["enable etcd.service"]),
         (
@@ -70,9 +70,17 @@ def test_whether_a_unit_runs(unit: Unit, runs: bool) -> None:
         ),
         *[([replace(UP, enabled=state)], {}, []) for state in ("static", "indirect", "generated", "alias")],
         pytest.param(
-            [replace(DOWN, load="masked", enabled="masked")], {}, ["start etcd.service"], id="masked: systemd says why"
+            [replace(DOWN, load="masked", enabled="masked")],
+            {},
+            ["start etcd.service"],
+            id="masked: systemd reports the reason",
         ),
-        pytest.param([UP], {"systemd-sysctl.service": "restart"}, ["restart systemd-sysctl.service"], id="of others"),
+        pytest.param(
+            [UP],
+            {"systemd-sysctl.service": "restart"},
+            ["restart systemd-sysctl.service"],
+            id="unit of another service",
+        ),
         ([UP], {"systemd-sysctl.service": "none"}, []),
         (
             [replace(DOWN, name="b"), replace(DOWN, name="a")],
@@ -83,17 +91,19 @@ def test_whether_a_unit_runs(unit: Unit, runs: bool) -> None:
         ([JOB], {"backup.service": "restart"}, ["restart backup.service"]),
     ],
 )
-def test_plan(units: list[Unit], effects: dict[str, str], steps: list[str]) -> None:
+def test_plan_derives_steps_from_unit_states_and_effects(
+    units: list[Unit], effects: dict[str, str], steps: list[str]
+) -> None:
     assert [f"{step.verb} {step.unit}" for step in plan(units, effects)] == steps
 
 
 @pytest.mark.parametrize("effects", [{"a": "stop"}, {"a": ""}, {"b": "reload", "a": "Restart"}])
-def test_an_effect_that_is_none(effects: dict[str, str]) -> None:
+def test_unknown_effect_is_rejected(effects: dict[str, str]) -> None:
     with pytest.raises(Failed, match=r"'a': .* - an effect is one of none, reload, restart"):
         plan([UP], effects)
 
 
-SHOWN = """Type=notify
+SYSTEMCTL_OUTPUT = """Type=notify
 RemainAfterExit=no
 LoadState=loaded
 ActiveState=active
@@ -110,24 +120,24 @@ NeedDaemonReload=no
 
 
 @pytest.mark.parametrize(
-    ("names", "shown", "units"),
+    ("names", "output", "units"),
     [
         (
             ["etcd.service", "none.service"],
-            SHOWN,
+            SYSTEMCTL_OUTPUT,
             [replace(UP, stale="yes"), Unit("none.service", "not-found", "inactive", "", "simple")],
         ),
-        pytest.param(["a"], "ActiveState=a=b\n", [Unit("a", "", "a=b", "")], id="only the first = parts"),
-        pytest.param(["a"], "", [Unit("a", "", "", "")], id="nothing said"),
+        pytest.param(["a"], "ActiveState=a=b\n", [Unit("a", "", "a=b", "")], id="splits at the first = only"),
+        pytest.param(["a"], "", [Unit("a", "", "", "")], id="empty output"),
         ([], "", []),
     ],
 )
-def test_parse_units(names: list[str], shown: str, units: list[Unit]) -> None:
-    assert parse_units(names, shown) == units
+def test_systemctl_show_output_is_parsed_into_units(names: list[str], output: str, units: list[Unit]) -> None:
+    assert parse_units(names, output) == units
 
 
 @pytest.mark.parametrize(
-    ("shown", "forgotten"),
+    ("output", "forgotten"),
     [
         ("UnitFileState=static\nType=exec\nWantedBy=\nTriggeredBy=\n", True),
         ("UnitFileState=static\nType=exec\nTriggeredBy=a.timer\n", False),
@@ -137,32 +147,32 @@ def test_parse_units(names: list[str], shown: str, units: list[Unit]) -> None:
         ("UnitFileState=\nType=\n", False),
     ],
 )
-def test_who_would_not_start_after_a_reboot(shown: str, forgotten: bool) -> None:
-    assert parse_units(["a.service"], shown)[0].forgotten is forgotten
+def test_static_unit_that_nothing_starts_at_boot_is_detected(output: str, forgotten: bool) -> None:
+    assert parse_units(["a.service"], output)[0].forgotten is forgotten
 
 
-def test_insist() -> None:
+def test_running_units_pass_the_post_start_check() -> None:
     member.insist([UP, JOB])
 
 
 class Handler(BaseHTTPRequestHandler):
-    """Answers with the status that the path names; `/garbage` is no HTTP."""
+    """Responds with the status code in the path. `/garbage` returns invalid HTTP."""
 
     def do_GET(self) -> None:
-        """Answer."""
+        """Send the response."""
         if self.path == "/garbage":
             self.wfile.write(b"garbage\r\n\r\n")
             return
         if self.path == "/login":
-            right = self.headers["Authorization"] == "Basic YWRtaW46Z2g6ZWlt"  # admin, gh:eim
-            self.send_response(200 if right else 401)
+            authorized = self.headers["Authorization"] == "Basic YWRtaW46Z2g6ZWlt"  # admin, gh:eim
+            self.send_response(200 if authorized else 401)
             self.end_headers()
             return
         self.send_response(self.server.later.pop() if self.path == "/later" else int(self.path[1:]))
         self.end_headers()
 
     def log_message(self, *_: object) -> None:
-        """Say nothing."""
+        """Suppress request logging."""
 
 
 @pytest.fixture
@@ -188,24 +198,24 @@ def address(server: ThreadingHTTPServer) -> str:
         ("/garbage", (200,), "garbage"),
     ],
 )
-def test_ask(
+def test_probe_accepts_only_the_expected_status_codes(
     server: ThreadingHTTPServer, monkeypatch: pytest.MonkeyPatch, path: str, statuses: tuple[int, ...], reason: str
 ) -> None:
     monkeypatch.setenv("http_proxy", "http://127.0.0.1:9")
     url = address(server) + path
-    said = ask(Ready(url, statuses=statuses))
-    assert (reason in said and said.startswith(f"{url}: ")) if reason else said == ""
+    result = ask(Ready(url, statuses=statuses))
+    assert (reason in result and result.startswith(f"{url}: ")) if reason else result == ""
 
 
 @pytest.mark.parametrize(
     ("login", "reason"),
     [({"user": "admin", "password": "gh:eim"}, ""), ({"user": "admin"}, "status 401"), ({}, "status 401")],
 )
-def test_ask_with_a_login(server: ThreadingHTTPServer, login: dict[str, str], reason: str) -> None:
+def test_probe_sends_basic_auth_credentials(server: ThreadingHTTPServer, login: dict[str, str], reason: str) -> None:
     assert ask(Ready(f"{address(server)}/login", **login)).endswith(reason)
 
 
-def test_ask_a_server_that_hangs_up_or_is_silent() -> None:
+def test_probe_reports_connection_refused_and_timeout() -> None:
     with socket.socket() as silent:
         silent.bind(("127.0.0.1", 0))
         url = f"http://127.0.0.1:{silent.getsockname()[1]}/"
@@ -223,5 +233,5 @@ def test_ask_a_server_that_hangs_up_or_is_silent() -> None:
         (Ready("https://127.0.0.1:1/"), "refused"),
     ],
 )
-def test_ask_what_can_not_be_asked(ready: Ready, reason: str) -> None:
+def test_probe_reports_bad_url_missing_tls_file_or_closed_port(ready: Ready, reason: str) -> None:
     assert reason in ask(ready)

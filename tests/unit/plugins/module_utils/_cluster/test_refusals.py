@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Refusals of the guard, told to Prometheus."""
+"""The Prometheus counter of guard refusals."""
 
 from __future__ import annotations
 
@@ -10,10 +10,10 @@ from pathlib import Path
 from ansible_collections.holdfast.platform.plugins.module_utils._cluster import refusals
 
 
-def test_each_refusal_counts(tmp_path: Path) -> None:
+def test_refusals_are_counted_per_service(tmp_path: Path) -> None:
     file = tmp_path / "guard/metrics/refusals.prom"
-    for service, more in (("redis", 0), ("redis", 1), ("etcd", 0), ("redis", 1), ("redis", 0)):
-        refusals.count(service, more, file)
+    for service, increment in (("redis", 0), ("redis", 1), ("etcd", 0), ("redis", 1), ("redis", 0)):
+        refusals.count(service, increment, file)
     assert file.read_text(encoding="utf-8").splitlines()[2:] == [
         'holdfast_guard_refusals_total{service="etcd"} 0',
         'holdfast_guard_refusals_total{service="redis"} 2',
@@ -21,7 +21,7 @@ def test_each_refusal_counts(tmp_path: Path) -> None:
     assert file.stat().st_mode & 0o777 == 0o644
 
 
-def test_a_run_that_changes_nothing_writes_nothing(tmp_path: Path) -> None:
+def test_unchanged_counter_does_not_rewrite_the_metrics_file(tmp_path: Path) -> None:
     file = tmp_path / "refusals.prom"
     refusals.count("redis", 0, file)
     before = file.stat().st_ino
@@ -29,6 +29,6 @@ def test_a_run_that_changes_nothing_writes_nothing(tmp_path: Path) -> None:
     assert file.stat().st_ino == before
 
 
-def test_a_place_that_takes_no_file_stops_nobody(tmp_path: Path) -> None:
+def test_unwritable_metrics_path_is_not_an_error(tmp_path: Path) -> None:
     (tmp_path / "guard").write_text("no directory", encoding="utf-8")
     refusals.count("redis", 1, tmp_path / "guard/metrics/refusals.prom")

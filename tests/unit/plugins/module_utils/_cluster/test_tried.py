@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""All that stands in the way is told at once, before anything changes."""
+"""Preflight checks report all problems at once, before anything changes."""
 
 from __future__ import annotations
 
@@ -13,22 +13,22 @@ from ansible_collections.holdfast.platform.plugins.module_utils._cluster.tried i
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
 
 
-def broken() -> list[str]:
+def failing_check() -> list[str]:
     raise Failed("etcd can't be asked")
 
 
-def test_every_reason_is_told_and_a_failing_question_is_one() -> None:
+def test_preflight_reports_every_reason_including_check_errors() -> None:
     with pytest.raises(Hindered) as refusal:
-        insist("restore of redis", list, lambda: ["no space", "no login"], broken, lambda: ["no locale"])
+        insist("restore of redis", list, lambda: ["no space", "no login"], failing_check, lambda: ["no locale"])
     assert refusal.value.reasons == ["no space", "no login", "etcd can't be asked", "no locale"]
     assert str(refusal.value).startswith("restore of redis: nothing was changed, because no space; and no login")
 
 
-def test_nothing_stands_in_the_way() -> None:
+def test_preflight_passes_when_no_check_reports_a_problem() -> None:
     insist("restore of redis", list, list)
 
 
-def test_room_below_a_directory_that_is_not_there_yet(tmp_path: Path) -> None:
+def test_free_space_check_uses_the_nearest_existing_directory(tmp_path: Path) -> None:
     assert room(tmp_path / "not/yet", 1) == []
     [reason] = room(tmp_path / "not/yet", 2**60)
     assert str(tmp_path) in reason

@@ -31,7 +31,7 @@ OWNERS = {"postgresql-17": "patroni.service", "patroni": "patroni.service", "hap
 RUNNING = {"patroni.service": 100.0, "haproxy.service": 100.0}
 
 
-def test_policy() -> None:
+def test_apt_policy_yields_installed_and_candidate_versions() -> None:
     assert upgrade.parse_policy(POLICY) == {
         "patroni": ("4.0.6-1", "4.0.7-3~deb13u1"),
         "haproxy": ("", "3.0.11-1+deb13u5"),
@@ -43,10 +43,13 @@ def test_policy() -> None:
     ("packages", "running", "due"),
     [
         pytest.param(
-            [Package("patroni", "1", "1", 50), Package("haproxy", "1", "1", 99)], RUNNING, Due({}, []), id="newest"
+            [Package("patroni", "1", "1", 50), Package("haproxy", "1", "1", 99)], RUNNING, Due({}, []), id="up to date"
         ),
         pytest.param(
-            [Package("patroni", "1", "2", 50)], RUNNING, Due({"patroni": "1 -> 2"}, ["patroni.service"]), id="newer"
+            [Package("patroni", "1", "2", 50)],
+            RUNNING,
+            Due({"patroni": "1 -> 2"}, ["patroni.service"]),
+            id="newer version available",
         ),
         pytest.param(
             [Package("haproxy", "2", "2", 200)], RUNNING, Due({}, ["haproxy.service"]), id="not restarted yet"
@@ -62,14 +65,18 @@ def test_policy() -> None:
                 {"haproxy": "1 -> 2", "postgresql-17": "1 -> 2", "patroni": "1 -> 2"},
                 ["patroni.service", "haproxy.service"],
             ),
-            id="each unit once, in the order of their start",
+            id="each unit once, in start order",
         ),
-        pytest.param([Package("haproxy", "2", "2", 200)], {"haproxy.service": 0.0}, Due({}, []), id="it does not run"),
+        pytest.param(
+            [Package("haproxy", "2", "2", 200)], {"haproxy.service": 0.0}, Due({}, []), id="unit is not running"
+        ),
         pytest.param([Package("haproxy", "", "2", 0)], RUNNING, Due({}, []), id="not installed"),
-        pytest.param([Package("haproxy", "2", "", 0)], RUNNING, Due({}, []), id="in no list"),
+        pytest.param([Package("haproxy", "2", "", 0)], RUNNING, Due({}, []), id="no candidate version"),
     ],
 )
-def test_what_is_due(packages: list[Package], running: dict[str, float], due: Due) -> None:
+def test_due_package_upgrades_and_unit_restarts_are_determined(
+    packages: list[Package], running: dict[str, float], due: Due
+) -> None:
     assert upgrade.decide(packages, OWNERS, running) == due
 
 
@@ -82,13 +89,13 @@ def test_what_is_due(packages: list[Package], running: dict[str, float], due: Du
         ("3.4.30-1", "3.6.8-1", "one minor version at a time"),
     ],
 )
-def test_etcd_goes_the_way_that_is_safe(installed: str, candidate: str, refusal: str) -> None:
+def test_etcd_upgrade_must_follow_a_safe_version_path(installed: str, candidate: str, refusal: str) -> None:
     packages = [Package("etcd-server", installed, candidate, 50)]
     with pytest.raises(Failed, match=f"^nothing was changed: .*{refusal}") if refusal else contextlib.nullcontext():
         upgrade.decide(packages, {"etcd-server": "etcd.service"}, {"etcd.service": 100.0})
 
 
-SHOWN = """ExecMainStartTimestamp=Sat 2026-11-21 12:26:52.500000 UTC
+SYSTEMCTL_OUTPUT = """ExecMainStartTimestamp=Sat 2026-11-21 12:26:52.500000 UTC
 Id=patroni.service
 
 ExecMainStartTimestamp=
@@ -111,12 +118,12 @@ Id=haproxy.service
         ("other.service", 0.0),
     ],
 )
-def test_since_when_a_unit_runs(unit: str, seconds: float) -> None:
-    assert upgrade.started(SHOWN, unit) == seconds
+def test_unit_start_time_is_parsed_from_systemctl_output(unit: str, seconds: float) -> None:
+    assert upgrade.started(SYSTEMCTL_OUTPUT, unit) == seconds
 
 
 @pytest.mark.parametrize(("unpacked", "units"), [(1795264012.1, []), (1795264012.9, ["patroni.service"])])
-def test_start_and_unpacking_are_compared_within_one_second(unpacked: float, units: list[str]) -> None:
-    started = {"patroni.service": upgrade.started(SHOWN, "patroni.service")}
+def test_start_and_unpack_times_are_compared_with_subsecond_precision(unpacked: float, units: list[str]) -> None:
+    started = {"patroni.service": upgrade.started(SYSTEMCTL_OUTPUT, "patroni.service")}
     due = upgrade.decide([upgrade.Package("patroni", "4", "4", unpacked)], {"patroni": "patroni.service"}, started)
     assert due.units == units

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Checks of a host: what counts as wrong, and the words for it."""
+"""Host health checks: what counts as a problem, and the message for it."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ SSHD = Check(("sshd", "-T"), r"^passwordauthentication no$", "sshd takes passwor
 
 
 @pytest.mark.parametrize(
-    ("done", "complaint"),
+    ("done", "message"),
     [
         (Done(0, "port 22\npasswordauthentication no\nusepam yes\n", ""), ""),
         (Done(0, "passwordauthentication no", "a warning"), ""),
@@ -39,11 +39,11 @@ SSHD = Check(("sshd", "-T"), r"^passwordauthentication no$", "sshd takes passwor
         ("sshd -T: no end after 30 s", "sshd takes passwords: sshd -T: no end after 30 s"),
     ],
 )
-def test_judge_check(done: Done | str, complaint: str) -> None:
-    assert judge_check(SSHD, done) == complaint
+def test_check_fails_on_unmatched_output_exit_status_or_timeout(done: Done | str, message: str) -> None:
+    assert judge_check(SSHD, done) == message
 
 
-def test_a_long_output_is_cut_off() -> None:
+def test_long_check_output_is_truncated() -> None:
     assert len(judge_check(SSHD, Done(0, "x" * 10_000, ""))) < 400
 
 
@@ -57,14 +57,16 @@ FAILED = "backup.service loaded failed failed Back up\n\nother.timer loaded fail
         (["a", "b"], "active\nactive\n", "", []),
         (["a", "b"], "active\nactivating\n", "", ["b is activating"]),
         (["a", "b"], "inactive\nfailed\n", "", ["a is inactive", "b is failed"]),
-        pytest.param(["a", "b"], "active\n", "", ["b is in no known state"], id="systemctl said less"),
-        pytest.param(["a"], "", "", ["a is in no known state"], id="systemctl said nothing"),
+        pytest.param(["a", "b"], "active\n", "", ["b is in no known state"], id="systemctl printed too few states"),
+        pytest.param(["a"], "", "", ["a is in no known state"], id="systemctl printed nothing"),
         pytest.param(["a"], "active\n", FAILED, [], id="units of other services"),
         pytest.param(["backup.timer"], "active\n", FAILED, ["backup.service has failed"], id="a timer's service"),
         pytest.param(["backup.service"], "failed\n", FAILED, ["backup.service is failed"], id="reported once"),
     ],
 )
-def test_judge_units(names: list[str], states: str, failed: str, problems: list[str]) -> None:
+def test_inactive_and_failed_units_are_reported(
+    names: list[str], states: str, failed: str, problems: list[str]
+) -> None:
     assert judge_units(names, states, failed) == problems
 
 
@@ -89,7 +91,7 @@ def test_all_failed_units_are_reported_on_request() -> None:
         ({"kernel.none": "1"}, ["kernel.none is None, not 1"]),
     ],
 )
-def test_judge_settings(wanted: dict[str, object], problems: list[str]) -> None:
+def test_sysctl_values_that_differ_are_reported(wanted: dict[str, object], problems: list[str]) -> None:
     actual = {"net.ipv4.tcp_syncookies": "1\n", "net.ipv4.tcp_rmem": "4096\t131072\t6291456\n"}
     assert judge_settings(wanted, actual.get) == problems
 
@@ -104,7 +106,7 @@ def test_judge_settings(wanted: dict[str, object], problems: list[str]) -> None:
         ("kernel", None),
     ],
 )
-def test_read_setting(key: str, value: str | None) -> None:
+def test_sysctl_is_read_by_key_or_glob(key: str, value: str | None) -> None:
     assert checks.read_setting(key) == value
 
 
@@ -116,7 +118,7 @@ def test_read_setting(key: str, value: str | None) -> None:
         (("holdfast-none",), "holdfast-none: the program is not installed on this host"),
     ],
 )
-def test_attempt(argv: tuple[str, ...], outcome: Done | str) -> None:
+def test_attempt_returns_the_command_result_or_an_error_message(argv: tuple[str, ...], outcome: Done | str) -> None:
     assert checks.attempt(Check(argv, ".", "x")) == outcome
 
 
@@ -124,7 +126,7 @@ DATES = "notBefore=Jan  1 00:00:00 2026 GMT\nnotAfter=Apr  1 00:00:00 2026 GMT\n
 
 
 @pytest.mark.parametrize(
-    ("day", "done", "complaint"),
+    ("day", "done", "message"),
     [
         (1, Done(0, DATES, ""), ""),
         (74, Done(0, DATES, ""), ""),
@@ -133,6 +135,6 @@ DATES = "notBefore=Jan  1 00:00:00 2026 GMT\nnotAfter=Apr  1 00:00:00 2026 GMT\n
         (1, Done(1, "", "Could not find\ncertificate"), "x.crt can't be read: Could not find certificate"),
     ],
 )
-def test_judge_certificate(day: int, done: Done, complaint: str) -> None:
+def test_expiring_expired_or_unreadable_certificate_is_reported(day: int, done: Done, message: str) -> None:
     now = datetime(2026, 1, 1, tzinfo=UTC) + timedelta(days=day)
-    assert judge_certificate("x.crt", done, now.timestamp()) == complaint
+    assert judge_certificate("x.crt", done, now.timestamp()) == message

@@ -10,7 +10,7 @@ import pytest
 from ansible_collections.holdfast.platform.plugins.module_utils._host import durable
 
 
-def test_a_file_is_replaced_as_a_whole_and_what_a_killed_writer_left_is_in_nobodys_way(tmp_path: Path) -> None:
+def test_write_replaces_the_file_despite_a_stale_temporary_file(tmp_path: Path) -> None:
     path = tmp_path / "record.json"
     (tmp_path / ".record.json.new").write_text("half of a longer one")
     durable.write(path, "one")
@@ -19,6 +19,6 @@ def test_a_file_is_replaced_as_a_whole_and_what_a_killed_writer_left_is_in_nobod
     assert [entry.name for entry in tmp_path.iterdir()] == ["record.json"]
 
 
-def test_a_directory_that_is_not_there(tmp_path: Path) -> None:
+def test_write_to_a_missing_directory_fails(tmp_path: Path) -> None:
     with pytest.raises(FileNotFoundError):
         durable.write(tmp_path / "missing" / "record.json", "one")

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Packages: what is missing, what apt plans, and the policy that keeps services down."""
+"""Packages: which are missing, what apt plans, and the policy-rc.d that keeps services from starting."""
 
 from __future__ import annotations
 
@@ -19,8 +19,8 @@ from ansible_collections.holdfast.platform.plugins.module_utils._host.packages i
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
 from ansible_collections.holdfast.platform.plugins.module_utils._host.wait import Clock
 
-THEIRS = b"#!/bin/sh\nexit 101\n"
-ASIDE = "policy-rc.d.kept-by-holdfast"
+HOST_POLICY = b"#!/bin/sh\nexit 101\n"
+SAVED_POLICY = "policy-rc.d.kept-by-holdfast"
 
 
 @pytest.mark.parametrize(
@@ -34,12 +34,12 @@ ASIDE = "policy-rc.d.kept-by-holdfast"
         pytest.param(["etcd-server"], "un  etcd-server\n", ["etcd-server"], id="only known by name"),
         pytest.param(["etcd-server"], "iU  etcd-server\n", ["etcd-server"], id="unpacked by a run that was killed"),
         pytest.param(["etcd-server"], "iF  etcd-server\n", ["etcd-server"], id="half configured"),
-        pytest.param(["etcd"], "ii  etcd-server\n", ["etcd"], id="not by the beginning of a name"),
+        pytest.param(["etcd"], "ii  etcd-server\n", ["etcd"], id="name prefix does not match"),
         (["c", "a", "b"], "ii  a\n", ["c", "b"]),
         pytest.param(["loki=3.*", "b=1"], "ii  loki\n", ["b=1"], id="with a version"),
     ],
 )
-def test_missing(names: list[str], status: str, expected: list[str]) -> None:
+def test_packages_that_are_not_fully_installed_are_missing(names: list[str], status: str, expected: list[str]) -> None:
     assert missing(names, status) == expected
 
 
@@ -58,7 +58,7 @@ Remv etcd [3.4]
 @pytest.mark.parametrize(
     ("simulation", "expected"), [("", []), (SIMULATION, ["etcd-client", "etcd-server", "libc6"])], ids=["none", "some"]
 )
-def test_planned(simulation: str, expected: list[str]) -> None:
+def test_planned_packages_are_parsed_from_the_apt_simulation(simulation: str, expected: list[str]) -> None:
     assert planned(simulation) == expected
 
 
@@ -74,63 +74,71 @@ def test_configured_packages_are_read_from_the_output_of_dpkg() -> None:
 
 @pytest.fixture
 def policy(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
-    """Return where the policy is on this test's host."""
+    """Redirect policy-rc.d to a temporary directory and return its path."""
     monkeypatch.setattr(packages, "POLICY", tmp_path / "policy-rc.d")
     return tmp_path / "policy-rc.d"
 
 
-def lay(policy: Path, files: dict[str, bytes]) -> None:
-    """Put files beside the policy."""
+def write_files(policy: Path, files: dict[str, bytes]) -> None:
+    """Write files into the policy's directory."""
     for name, content in files.items():
         (policy.parent / name).write_bytes(content)
         (policy.parent / name).chmod(0o755 if content == OURS else 0o700)
 
 
-def found(policy: Path) -> dict[str, bytes]:
-    """Return what lies beside the policy."""
+def read_files(policy: Path) -> dict[str, bytes]:
+    """Return the files in the policy's directory."""
     return {path.name: path.read_bytes() for path in policy.parent.iterdir()}
 
 
 CASES = [
     pytest.param({}, {}, id="none"),
-    pytest.param({"policy-rc.d": THEIRS}, {"policy-rc.d": THEIRS}, id="the host's own"),
-    pytest.param({"policy-rc.d": OURS}, {}, id="left by a run that was killed"),
+    pytest.param({"policy-rc.d": HOST_POLICY}, {"policy-rc.d": HOST_POLICY}, id="host policy"),
+    pytest.param({"policy-rc.d": OURS}, {}, id="left by a killed run"),
     pytest.param(
-        {"policy-rc.d": OURS, ASIDE: THEIRS}, {"policy-rc.d": THEIRS}, id="left, with the host's own put aside"
+        {"policy-rc.d": OURS, SAVED_POLICY: HOST_POLICY},
+        {"policy-rc.d": HOST_POLICY},
+        id="left by a killed run, host policy saved",
     ),
-    pytest.param({ASIDE: THEIRS}, {"policy-rc.d": THEIRS}, id="killed between the two"),
     pytest.param(
-        {"policy-rc.d": b"#!/bin/sh\nexit 0\n", ASIDE: THEIRS},
+        {SAVED_POLICY: HOST_POLICY},
+        {"policy-rc.d": HOST_POLICY},
+        id="killed between saving and replacing the host policy",
+    ),
+    pytest.param(
+        {"policy-rc.d": b"#!/bin/sh\nexit 0\n", SAVED_POLICY: HOST_POLICY},
         {"policy-rc.d": b"#!/bin/sh\nexit 0\n"},
-        id="the host's own, made anew after a kill",
+        id="host policy recreated after a kill",
     ),
 ]
 
 
 @pytest.mark.parametrize(("before", "after"), CASES)
-@pytest.mark.parametrize("works", [True, False])
-def test_services_stay_down(policy: Path, before: dict[str, bytes], after: dict[str, bytes], works: bool) -> None:
-    lay(policy, before)
-    with contextlib.nullcontext() if works else pytest.raises(Failed), packages.services_stay_down():
+@pytest.mark.parametrize("succeeds", [True, False])
+def test_policy_rc_d_is_installed_temporarily_and_restored(
+    policy: Path, before: dict[str, bytes], after: dict[str, bytes], succeeds: bool
+) -> None:
+    write_files(policy, before)
+    with contextlib.nullcontext() if succeeds else pytest.raises(Failed), packages.services_stay_down():
         assert policy.read_bytes() == OURS
         assert policy.stat().st_mode & 0o777 == 0o755
-        if not works:
+        if not succeeds:
             raise Failed("the installation fails")
-    assert found(policy) == after
+    assert read_files(policy) == after
     if after:
-        assert policy.stat().st_mode & 0o777 == 0o700, "its mode comes back too"
+        assert policy.stat().st_mode & 0o777 == 0o700, "the mode must be restored too"
 
 
 @pytest.mark.parametrize(("before", "after"), CASES[:5])
 def test_services_are_allowed_again_after_a_kill(
     policy: Path, before: dict[str, bytes], after: dict[str, bytes]
 ) -> None:
-    lay(policy, before)
+    write_files(policy, before)
     packages.allow_services()
-    assert found(policy) == after
+    assert read_files(policy) == after
 
 
-def test_a_policy_that_is_a_link_comes_back_as_one(policy: Path, tmp_path: Path) -> None:
+def test_symlinked_policy_is_restored_as_a_symlink(policy: Path, tmp_path: Path) -> None:
     policy.symlink_to("nowhere")
     with packages.services_stay_down():
         assert policy.read_bytes() == OURS
@@ -139,91 +147,97 @@ def test_a_policy_that_is_a_link_comes_back_as_one(policy: Path, tmp_path: Path)
 
 
 @pytest.mark.parametrize(
-    ("lies", "refused"),
+    ("version_files", "refused"),
     [
         pytest.param({}, "", id="no data yet"),
-        pytest.param({"17": "17\n"}, "", id="its own"),
-        pytest.param({"17": "17\n", "18": "18\n"}, r"18/holdfast/PG_VERSION says 18", id="a newer one beside it"),
+        pytest.param({"17": "17\n"}, "", id="same version"),
+        pytest.param({"17": "17\n", "18": "18\n"}, r"18/holdfast/PG_VERSION says 18", id="newer version alongside"),
         pytest.param(
-            {"15": "15\n"}, r"^postgresql_version is 17, and .*15/holdfast/PG_VERSION says 15", id="an older one"
+            {"15": "15\n"}, r"^postgresql_version is 17, and .*15/holdfast/PG_VERSION says 15", id="older version"
         ),
     ],
 )
-def test_data_of_another_version(tmp_path: Path, lies: dict[str, str], refused: str) -> None:
-    for version, text in lies.items():
+def test_data_of_another_version_is_refused(tmp_path: Path, version_files: dict[str, str], refused: str) -> None:
+    for version, text in version_files.items():
         (tmp_path / version / "holdfast").mkdir(parents=True)
         (tmp_path / version / "holdfast/PG_VERSION").write_text(text, encoding="utf-8")
-    given = {"files": f"{tmp_path}/*/holdfast/PG_VERSION", "version": "17", "key": "postgresql_version"}
+    arguments = {"files": f"{tmp_path}/*/holdfast/PG_VERSION", "version": "17", "key": "postgresql_version"}
     with pytest.raises(Failed, match=refused) if refused else contextlib.nullcontext():
-        packages.insist(**given)
+        packages.insist(**arguments)
 
 
-def test_what_packages_read_gives_way_to_what_was_there(tmp_path: Path) -> None:
-    new, theirs = tmp_path / "createcluster.d/holdfast.conf", tmp_path / "elasticsearch.yml"
-    theirs.write_text("cluster.name: erp\n", encoding="utf-8")
-    theirs.chmod(0o660)
-    given = {str(new): "größer\n", str(theirs): "ours\n"}
-    with contextlib.suppress(Failed), packages.in_place(given):
-        assert [path.read_text(encoding="utf-8") for path in (new, theirs)] == ["größer\n", "ours\n"]
+def test_preexisting_files_are_restored_after_a_failed_install(tmp_path: Path) -> None:
+    new, existing = tmp_path / "createcluster.d/holdfast.conf", tmp_path / "elasticsearch.yml"
+    existing.write_text("cluster.name: erp\n", encoding="utf-8")
+    existing.chmod(0o660)
+    arguments = {str(new): "größer\n", str(existing): "ours\n"}
+    with contextlib.suppress(Failed), packages.in_place(arguments):
+        assert [path.read_text(encoding="utf-8") for path in (new, existing)] == ["größer\n", "ours\n"]
         raise Failed("the installation fails")
-    assert [path.read_text(encoding="utf-8") for path in (new, theirs)] == ["größer\n", "cluster.name: erp\n"]
-    assert theirs.stat().st_mode & 0o777 == 0o660
+    assert [path.read_text(encoding="utf-8") for path in (new, existing)] == ["größer\n", "cluster.name: erp\n"]
+    assert existing.stat().st_mode & 0o777 == 0o660
     assert [path.name for path in tmp_path.iterdir() if path.is_file()] == ["elasticsearch.yml"]
 
 
-def test_data_begin_at_no_mount_point(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    place = tmp_path / "17/holdfast"
-    (place / "lost+found").mkdir(parents=True)
-    monkeypatch.setattr("os.path.ismount", lambda path: path == str(place))
-    given = {"files": f"{tmp_path}/*/holdfast/PG_VERSION", "version": "17", "key": "postgresql_version"}
-    with pytest.raises(Failed, match=f"{place} is a mount point, .* mount that disk at {tmp_path}$"):
-        packages.insist(**given)
-    (place / "PG_VERSION").write_text("17\n", encoding="utf-8")
-    assert packages.insist(**given)
+def test_mount_point_without_data_is_refused_as_data_directory(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    data_dir = tmp_path / "17/holdfast"
+    (data_dir / "lost+found").mkdir(parents=True)
+    monkeypatch.setattr("os.path.ismount", lambda path: path == str(data_dir))
+    arguments = {"files": f"{tmp_path}/*/holdfast/PG_VERSION", "version": "17", "key": "postgresql_version"}
+    with pytest.raises(Failed, match=f"{data_dir} is a mount point, .* mount that disk at {tmp_path}$"):
+        packages.insist(**arguments)
+    (data_dir / "PG_VERSION").write_text("17\n", encoding="utf-8")
+    assert packages.insist(**arguments)
 
 
 @pytest.mark.skipif(not shutil.which("apt-get"), reason="apt-get is missing")
-@pytest.mark.parametrize("lets_go", [True, False])
-def test_apt_waits_for_whoever_renews_the_lists(tmp_path: Path, lets_go: bool) -> None:
+@pytest.mark.parametrize("lock_released", [True, False])
+def test_apt_update_waits_for_the_lists_lock_until_the_timeout(tmp_path: Path, lock_released: bool) -> None:
     waited: list[float] = []
     (tmp_path / "partial").mkdir()
-    places = ["Dir::State::Lists", "Dir::Etc::sourcelist", "Dir::Etc::sourceparts"]
-    options = [f"-o{name}={tmp_path if name == places[0] else '/dev/null'}" for name in places]
+    apt_settings = ["Dir::State::Lists", "Dir::Etc::sourcelist", "Dir::Etc::sourceparts"]
+    options = [f"-o{name}={tmp_path if name == apt_settings[0] else '/dev/null'}" for name in apt_settings]
     with (tmp_path / "lock").open("w", encoding="utf-8") as lock:
         fcntl.lockf(lock, fcntl.LOCK_EX)
 
         def sleep(seconds: float) -> None:
-            waited.append(seconds if lets_go else packages.PATIENCE)
-            if lets_go and len(waited) == 3:
+            waited.append(seconds if lock_released else packages.PATIENCE)
+            if lock_released and len(waited) == 3:
                 fcntl.lockf(lock, fcntl.LOCK_UN)
 
         clock = Clock(lambda: sum(waited), sleep)
-        with contextlib.nullcontext() if lets_go else pytest.raises(Failed, match="Could not get lock"):
+        with contextlib.nullcontext() if lock_released else pytest.raises(Failed, match="Could not get lock"):
             assert packages.apt("update", *options, clock=clock).status == 0
-    assert len(waited) == (3 if lets_go else 1)
+    assert len(waited) == (3 if lock_released else 1)
 
 
 @pytest.mark.parametrize(
-    ("fetched", "named", "expected"),
+    ("lists_mtime", "source_mtimes", "expected"),
     [
-        pytest.param(None, {"sources.list": 5}, False, id="never fetched: apt says so itself"),
-        pytest.param(9, {}, False, id="no archive"),
-        pytest.param(9, {"sources.list": 5, "sources.list.d/a.sources": 8}, False, id="all known"),
-        pytest.param(9, {"sources.list": 5, "sources.list.d/a.sources": 10}, True, id="a new archive"),
-        pytest.param(9, {"sources.list": 10}, True, id="another distribution"),
+        pytest.param(None, {"sources.list": 5}, False, id="never fetched: apt reports that itself"),
+        pytest.param(9, {}, False, id="no sources"),
+        pytest.param(
+            9, {"sources.list": 5, "sources.list.d/a.sources": 8}, False, id="lists are newer than all sources"
+        ),
+        pytest.param(9, {"sources.list": 5, "sources.list.d/a.sources": 10}, True, id="new source"),
+        pytest.param(9, {"sources.list": 10}, True, id="sources.list changed"),
     ],
 )
-def test_an_archive_that_the_lists_do_not_know(
-    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, fetched: int | None, named: dict[str, int], expected: bool
+def test_package_lists_are_stale_when_a_source_is_newer(
+    tmp_path: Path,
+    monkeypatch: pytest.MonkeyPatch,
+    lists_mtime: int | None,
+    source_mtimes: dict[str, int],
+    expected: bool,
 ) -> None:
     lists = tmp_path / "lists"
     (tmp_path / "sources.list.d").mkdir()
-    for name, time in named.items():
+    for name, time in source_mtimes.items():
         (tmp_path / name).touch()
         os.utime(tmp_path / name, (time, time))
-    if fetched is not None:
+    if lists_mtime is not None:
         lists.mkdir()
-        os.utime(lists, (fetched, fetched))
+        os.utime(lists, (lists_mtime, lists_mtime))
     monkeypatch.setattr(packages, "LISTS", lists)
     monkeypatch.setattr(packages, "SOURCES", tmp_path)
     assert packages.behind() is expected
@@ -252,6 +266,6 @@ def test_apt_obeys_a_pin(tmp_path: Path, monkeypatch: pytest.MonkeyPatch, pin: s
     assert f"Candidate: {candidate}\n" in policy.stdout
 
 
-def test_a_pin_is_a_version() -> None:
+def test_pin_that_is_not_a_version_is_rejected() -> None:
     with pytest.raises(Failed, match="is not a version"):
         packages.preferences("db", "8.*\nPin-Priority: 1001")

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What a host has to be: everything that it lacks is told at once."""
+"""Host requirements: all unmet requirements are reported at once."""
 
 from __future__ import annotations
 
@@ -32,7 +32,7 @@ GOOD = requirements.Host(
 
 
 @pytest.mark.parametrize(
-    ("changes", "told"),
+    ("changes", "expected"),
     [
         ({}, []),
         ({"kernel": "5.13.0"}, []),
@@ -47,18 +47,18 @@ GOOD = requirements.Host(
         ({"memory": 1, "swap": ["/swap"]}, ["the host has 1 MiB", "swap is on (/swap)"]),
     ],
 )
-def test_a_host_is_judged(changes: dict[str, object], told: list[str]) -> None:
+def test_every_unmet_requirement_is_reported(changes: dict[str, object], expected: list[str]) -> None:
     problems = requirements.judge(WANTED, dataclasses.replace(GOOD, **changes))
-    assert len(problems) == len(told), problems
-    assert all(problem.startswith(start) for problem, start in zip(problems, told, strict=True))
+    assert len(problems) == len(expected), problems
+    assert all(problem.startswith(start) for problem, start in zip(problems, expected, strict=True))
 
 
-def test_nothing_is_required_of_this_machine_by_default() -> None:
+def test_local_machine_meets_the_default_requirements() -> None:
     wanted = requirements.Wanted()
     assert requirements.judge(wanted, requirements.read(wanted)) == []
 
 
-def test_this_machine_is_read() -> None:
+def test_local_memory_modules_and_cgroup_controllers_are_read() -> None:
     host = requirements.read(requirements.Wanted(modules={"no-such-module": "/nowhere", "proc": "/proc/self"}))
     assert host.memory > 100
     assert host.lost == ["no-such-module"]

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Running a program: what comes back, and how each way of not working is told."""
+"""Running a command: its result, and the error message for each kind of failure."""
 
 from __future__ import annotations
 
@@ -23,18 +23,18 @@ from ansible_collections.holdfast.platform.plugins.module_utils._host.run import
         (r"printf 'caf\351\n'", Done(0, "caf\N{REPLACEMENT CHARACTER}\n", "")),
     ],
 )
-def test_what_comes_back(script: str, done: Done) -> None:
+def test_run_returns_exit_status_stdout_and_stderr(script: str, done: Done) -> None:
     assert run(["sh", "-c", script], check=False, stdin="typed in", env={"GREETING": "hello"}) == done
 
 
-def test_the_environment_stays(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_environment_is_inherited_and_not_modified(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setenv("LC_ALL", "de_DE.UTF-8")
     monkeypatch.setenv("KEPT", "yes")
     assert run(["sh", "-c", 'echo "$KEPT"']).out == "yes\n"
     assert os.environ["LC_ALL"] == "de_DE.UTF-8"
 
 
-def test_only_who_asks_the_world_outside_gets_its_proxies(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_proxy_variables_are_passed_only_on_request(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setenv("https_proxy", "http://127.0.0.1:9")
     monkeypatch.setenv("NO_PROXY", "localhost")
     script = ["sh", "-c", 'echo "$https_proxy$NO_PROXY"']
@@ -51,23 +51,23 @@ def test_only_who_asks_the_world_outside_gets_its_proxies(monkeypatch: pytest.Mo
         ("kill -9 $$", ": exit status -9: "),
     ],
 )
-def test_an_exit_status(script: str, message: str) -> None:
+def test_nonzero_exit_fails_with_status_and_output(script: str, message: str) -> None:
     with pytest.raises(Failed) as caught:
         run(["sh", "-c", script])
     assert message in str(caught.value)
-    assert len(str(caught.value)) < 2200, "a long text is cut off"
+    assert len(str(caught.value)) < 2200, "long output must be truncated"
 
 
-def test_a_program_that_takes_too_long() -> None:
+def test_command_fails_after_the_timeout() -> None:
     with pytest.raises(Failed, match=r"^sleep 9: no end after 0\.1 s$"):
         run(["sleep", "9"], timeout=0.1)
 
 
-def test_a_program_that_is_not_there() -> None:
+def test_missing_binary_is_reported_as_not_installed() -> None:
     with pytest.raises(Failed, match=r"^holdfast-none --now: the program is not installed on this host$"):
         run(["holdfast-none", "--now"])
 
 
-def test_a_program_that_is_none(tmp_path: Path) -> None:
+def test_non_executable_path_fails_with_permission_denied(tmp_path: Path) -> None:
     with pytest.raises(Failed, match="Permission denied"):
         run([str(tmp_path)])

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""An answer holds until anything that it rests on has changed, whatever that is."""
+"""A result cached as unchanged stays valid until anything that it depends on changes."""
 
 from __future__ import annotations
 
@@ -20,14 +20,14 @@ HOUR = 3600 * 10**9
 
 
 @pytest.fixture(autouse=True)
-def _later(monkeypatch: pytest.MonkeyPatch) -> None:
-    """The module begins to look long after its files were made."""
+def _late_module_start(monkeypatch: pytest.MonkeyPatch) -> None:
+    """Make the module start long after the files were created."""
     monkeypatch.setattr(settled, "_began", time.time_ns() + HOUR)
 
 
 @pytest.fixture
 def host(tmp_path: Path) -> Path:
-    """A host with what an answer can rest on."""
+    """A host directory with the kinds of paths that a cached result can depend on."""
     (tmp_path / "etc/conf.d").mkdir(parents=True)
     for name in ("main.conf", "other.conf", "conf.d/a.conf"):
         (tmp_path / "etc" / name).write_text("one\n")
@@ -35,25 +35,25 @@ def host(tmp_path: Path) -> Path:
     return tmp_path
 
 
-def leave(host: Path) -> bool:
+def cache_result(host: Path) -> bool:
     etc = host / "etc"
     paths = [etc / "main.conf", etc, f"{etc}/conf.d/", etc / "link.conf", etc / "journal.json"]
     return settled.leave("bundle_x 5eed", {"generation": 3}, map(str, paths), [f"{etc}/*.conf"], host / "settled")
 
 
-def hand_back_the_times(path: Path) -> None:
-    """Write other text of the same length, and give the file its old time, as `touch -r` does."""
+def rewrite_keeping_timestamps(path: Path) -> None:
+    """Write different content of the same length and restore the file's timestamps, as `touch -r` does."""
     before = path.stat()
     path.write_text("two\n")
     os.utime(path, ns=(before.st_atime_ns, before.st_mtime_ns))
 
 
-def lead_elsewhere(link: Path) -> None:
+def retarget_symlink(link: Path) -> None:
     link.unlink()
     link.symlink_to("other.conf")
 
 
-def put_aside(directory: Path) -> None:
+def replace_directory_with_file(directory: Path) -> None:
     directory.rename(directory.with_name("aside"))
     directory.touch()
 
@@ -65,13 +65,13 @@ def replace(path: Path) -> None:
 
 CHANGES: dict[str, Callable[[Path], object]] = {
     "content": lambda etc: (etc / "main.conf").write_text("two\n"),
-    "content, with the old time": lambda etc: hand_back_the_times(etc / "main.conf"),
+    "content, with the old time": lambda etc: rewrite_keeping_timestamps(etc / "main.conf"),
     "the same content in another file": lambda etc: replace(etc / "main.conf"),
     "mode": lambda etc: (etc / "main.conf").chmod(0o600),
     "a file is gone": lambda etc: (etc / "main.conf").unlink(),
-    "a link leads elsewhere": lambda etc: lead_elsewhere(etc / "link.conf"),
+    "a link leads elsewhere": lambda etc: retarget_symlink(etc / "link.conf"),
     "a directory's mode": lambda etc: etc.chmod(0o700),
-    "a file instead of a directory": lambda etc: put_aside(etc / "conf.d"),
+    "a file instead of a directory": lambda etc: replace_directory_with_file(etc / "conf.d"),
     "something came where nothing was": lambda etc: (etc / "journal.json").write_text("{}"),
     "something more matches a pattern": lambda etc: (etc / "new.conf").touch(),
     "something came into a directory that is watched for it": lambda etc: (etc / "conf.d/b.conf").touch(),
@@ -79,22 +79,22 @@ CHANGES: dict[str, Callable[[Path], object]] = {
 
 
 @pytest.mark.parametrize("change", CHANGES.values(), ids=CHANGES)
-def test_an_answer_holds_until_something_has_changed(host: Path, change: Callable[[Path], object]) -> None:
-    assert leave(host)
+def test_cached_result_is_invalidated_when_a_dependency_changes(host: Path, change: Callable[[Path], object]) -> None:
+    assert cache_result(host)
     assert settled.standing(KEY, host / "settled")["bundle_x"]["answer"] == {"generation": 3}
-    time.sleep(0.01)  # the kernel's clock for files moves every 4 ms at least
+    time.sleep(0.01)  # the kernel's file timestamp clock ticks at least every 4 ms
     change(host / "etc")
     assert settled.standing(KEY, host / "settled") == {}
 
 
-def test_what_comes_and_goes_beside_is_nobodys_concern(host: Path) -> None:
-    assert leave(host)
+def test_unrelated_file_does_not_invalidate_the_cache(host: Path) -> None:
+    assert cache_result(host)
     (host / "etc/data").write_text("more")
     assert settled.standing(KEY, host / "settled")
 
 
-def test_only_root_can_read_it_and_what_is_told_depends_on_the_key(host: Path) -> None:
-    assert leave(host)
+def test_cache_is_owner_only_and_its_tag_depends_on_the_run_key(host: Path) -> None:
+    assert cache_result(host)
     (file,) = (host / "settled").iterdir()
     assert (file.stat().st_mode & 0o777, file.parent.stat().st_mode & 0o777) == (0o600, 0o700)
     tags = [settled.standing(key, host / "settled")["bundle_x"]["tag"] for key in (KEY, KEY, "of the next run")]
@@ -102,17 +102,17 @@ def test_only_root_can_read_it_and_what_is_told_depends_on_the_key(host: Path) -
     assert "5eed" not in json.dumps(settled.standing(KEY, host / "settled"))
 
 
-def test_nothing_is_kept_that_may_change_within_the_same_tick(host: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_result_is_not_cached_when_files_changed_too_recently(host: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(settled, "_began", time.time_ns())
-    assert not leave(host)
+    assert not cache_result(host)
     assert not (host / "settled").exists()
 
 
-def test_a_new_host_has_nothing_settled(tmp_path: Path) -> None:
+def test_new_host_has_no_cached_results(tmp_path: Path) -> None:
     assert settled.standing(KEY, tmp_path / "holdfast/settled") == {}
 
 
-def test_nothing_is_kept_without_a_mark_or_a_place(host: Path) -> None:
+def test_result_is_not_cached_without_a_mark_or_parent_directory(host: Path) -> None:
     assert not settled.leave("", {}, [], root=host / "settled")
     assert not settled.leave("name digest", {}, [], root=host / "missing/settled")
 
@@ -125,10 +125,10 @@ def test_nothing_is_kept_without_a_mark_or_a_place(host: Path) -> None:
         lambda text: text.replace('"paths"', '"files"'),
         lambda text: json.dumps(json.loads(text) | {"made": time.time_ns() + HOUR}),
     ],
-    ids=["cut off", "another format", "a part is missing", "the clock went back"],
+    ids=["truncated", "different format", "missing field", "clock moved backward"],
 )
-def test_a_record_in_doubt_does_not_hold(host: Path, damage: Callable[[str], str]) -> None:
-    assert leave(host)
+def test_corrupt_or_future_dated_cache_record_is_ignored(host: Path, damage: Callable[[str], str]) -> None:
+    assert cache_result(host)
     (file,) = (host / "settled").iterdir()
     file.write_text(damage(file.read_text()))
     assert settled.standing(KEY, host / "settled") == {}

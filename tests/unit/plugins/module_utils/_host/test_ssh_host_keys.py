@@ -19,42 +19,42 @@ ONE, TWO = ([f"/etc/ssh/holdfast/{name}/ssh_host_ed25519_key"] for name in ("one
 
 
 @pytest.mark.parametrize(
-    ("listed", "made", "wanted", "expected"),
+    ("listed", "generated", "wanted", "expected"),
     [
         pytest.param(FIRST, {}, Wanted("zero"), {"zero": FIRST}, id="never rotated"),
-        pytest.param(FIRST, {"one": ONE}, Wanted("zero", next="one"), {"zero": FIRST, "one": ONE}, id="made"),
+        pytest.param(FIRST, {"one": ONE}, Wanted("zero", next="one"), {"zero": FIRST, "one": ONE}, id="generated"),
         pytest.param([*FIRST, *ONE], {"one": ONE}, Wanted("zero", next="one"), {"zero": FIRST, "one": ONE}, id="added"),
         pytest.param(
             [*FIRST, *ONE], {"one": ONE}, Wanted("one", previous="zero"), {"one": ONE, "zero": FIRST}, id="switched"
         ),
         pytest.param([*ONE, *FIRST], {"one": ONE}, Wanted("one"), {"one": ONE}, id="retired"),
         pytest.param(
-            [*ONE, *FIRST], {"one": ONE}, Wanted("zero", previous="one"), {"zero": FIRST, "one": ONE}, id="goes back"
+            [*ONE, *FIRST], {"one": ONE}, Wanted("zero", previous="one"), {"zero": FIRST, "one": ONE}, id="rolling back"
         ),
-        pytest.param([*FIRST, *ONE], {"one": ONE}, Wanted("zero"), {"zero": FIRST}, id="gone back"),
+        pytest.param([*FIRST, *ONE], {"one": ONE}, Wanted("zero"), {"zero": FIRST}, id="rolled back"),
         pytest.param(
-            ONE, {"one": ONE, "two": TWO}, Wanted("one", next="two"), {"one": ONE, "two": TWO}, id="the second time"
+            ONE, {"one": ONE, "two": TWO}, Wanted("one", next="two"), {"one": ONE, "two": TWO}, id="second rotation"
         ),
-        pytest.param(ONE, {"one": ONE}, Wanted("two"), {"two": ONE}, id="away during a rotation"),
-        pytest.param(FIRST, {}, Wanted("two", previous="one"), {"two": FIRST}, id="new in the middle of one"),
+        pytest.param(ONE, {"one": ONE}, Wanted("two"), {"two": ONE}, id="host missed a rotation"),
+        pytest.param(FIRST, {}, Wanted("two", previous="one"), {"two": FIRST}, id="host added during a rotation"),
         pytest.param([], {}, Wanted("zero"), {}, id="no sshd yet"),
     ],
 )
-def test_which_files_belong_to_which_generation(
-    listed: list[str], made: dict[str, list[str]], wanted: Wanted, expected: dict[str, list[str]]
+def test_key_files_are_assigned_to_generations_in_sshd_order(
+    listed: list[str], generated: dict[str, list[str]], wanted: Wanted, expected: dict[str, list[str]]
 ) -> None:
-    found = choose(listed, made, wanted)
+    found = choose(listed, generated, wanted)
     assert found == expected
-    assert list(found) == list(expected)  # sshd shows the first one of a type
+    assert list(found) == list(expected)  # sshd presents the first key of each type
 
 
-def test_what_sshd_does_not_know_of_goes() -> None:
+def test_keys_not_listed_by_sshd_are_selected_for_removal() -> None:
     assert unwanted([*FIRST, *ONE], ONE) == sorted(FIRST)
     assert unwanted(ONE, [*FIRST, *ONE]) == []
 
 
 @pytest.mark.parametrize(
-    ("said", "expected"),
+    ("stderr", "expected"),
     [
         ("nobody@10.77.1.11: Permission denied (publickey).", ""),
         ("Host key verification failed.", "Host key verification failed."),
@@ -62,8 +62,8 @@ def test_what_sshd_does_not_know_of_goes() -> None:
         ("", "ssh ended with 255"),
     ],
 )
-def test_a_key_is_proved_when_the_login_is_refused(said: str, expected: str) -> None:
-    assert judge(Done(255, "", said)).endswith(expected)
+def test_host_key_is_verified_when_ssh_reports_permission_denied(stderr: str, expected: str) -> None:
+    assert judge(Done(255, "", stderr)).endswith(expected)
 
 
 @pytest.mark.parametrize(
@@ -75,5 +75,5 @@ def test_a_key_is_proved_when_the_login_is_refused(said: str, expected: str) -> 
         (["[fd00::1]:22"], ("fd00::1", "22")),
     ],
 )
-def test_where_a_client_of_this_host_finds_sshd(listen: list[str], expected: tuple[str, str]) -> None:
+def test_local_sshd_address_is_derived_from_listen_addresses(listen: list[str], expected: tuple[str, str]) -> None:
     assert place(listen) == expected
