@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Artifacts on a real host: built here, brought there or fetched from a web server, refused, and gone back from."""
+"""Artifacts on a real host: local build, upload or download from a web server, rejection, and rollback."""
 
 from __future__ import annotations
 
@@ -20,17 +20,17 @@ import yaml
 
 from tests.integration.conftest import RunningLab
 
-pytestmark = pytest.mark.skipif(shutil.which("go") is None, reason="this machine has no Go, which builds artifacts")
+pytestmark = pytest.mark.skipif(shutil.which("go") is None, reason="Go is needed to build artifacts")
 
 HOST = "app-c1"
 ARM64 = 183
-"""What an ELF header calls it; at byte 18, behind the first 512 of an archive."""
+"""The ELF machine number of arm64. It is at byte 18 of the binary, after the archive's 512-byte header."""
 DIRECTORY = "/usr/local/lib/holdfast-test"
 
 
 def lock(directory: Path, version: str) -> Path:
-    """A lock file with one artifact, the smallest there is, in a version whose bytes no other has."""
-    # A tag changes nothing but what the program says of its own build.
+    """Write a lock file with only the smallest artifact, built so that each version has different bytes."""
+    # A build tag changes only the build information embedded in the binary.
     build = {"programs": {"holdfast-test": "./programs/pause"}, "tags": [f"v{version.replace('.', '_')}"]}
     entry = {"version": version, "install": ["holdfast-test"], "directory": DIRECTORY, "build": build}
     path = directory / f"{version}.lock.yml"
@@ -38,8 +38,8 @@ def lock(directory: Path, version: str) -> Path:
     return path
 
 
-def change(mirror: Path, copy: Path, *, at: int, byte: int, recorded: bool = False) -> None:
-    """Copy a mirror with another byte in its archives; recorded: as if they had been made like that."""
+def copy_with_altered_byte(mirror: Path, copy: Path, *, at: int, byte: int, recorded: bool = False) -> None:
+    """Copy a mirror and alter one byte in each archive. recorded: also update the recorded checksum to match."""
     shutil.copytree(mirror, copy)
     for archive in copy.glob("*/holdfast-test.tar"):
         content = bytearray(archive.read_bytes())
@@ -54,8 +54,8 @@ def change(mirror: Path, copy: Path, *, at: int, byte: int, recorded: bool = Fal
 
 
 @pytest.fixture
-def published(tmp_path: Path) -> Iterator[int]:
-    """The port at which a web server on this machine publishes the mirror."""
+def mirror_port(tmp_path: Path) -> Iterator[int]:
+    """Serve the mirror from a web server on this machine and yield the port."""
     handler = type("Quiet", (SimpleHTTPRequestHandler,), {"log_message": lambda *_: None})
     directory = partial(handler, directory=str(tmp_path / "mirror"))
     with ThreadingHTTPServer(("0.0.0.0", 0), directory) as server:  # noqa: S104 -- the host comes over its zone's network
@@ -64,21 +64,23 @@ def published(tmp_path: Path) -> Iterator[int]:
         server.shutdown()
 
 
-def results(said: str) -> dict[str, dict[str, Any]]:
-    played = json.loads(said[said.index("{") :])["plays"]
-    return {task["task"]["name"]: host for play in played for task in play["tasks"] for host in task["hosts"].values()}
+def results(output: str) -> dict[str, dict[str, Any]]:
+    plays = json.loads(output[output.index("{") :])["plays"]
+    return {task["task"]["name"]: host for play in plays for task in play["tasks"] for host in task["hosts"].values()}
 
 
-def test_artifacts_on_a_host(lab: RunningLab, tmp_path: Path, published: int) -> None:
+def test_artifact_install_rejection_download_and_rollback_on_a_host(
+    lab: RunningLab, tmp_path: Path, mirror_port: int
+) -> None:
     mirror, empty, damaged, foreign = (tmp_path / name for name in ("mirror", "empty", "damaged", "foreign"))
     locks = {version: str(lock(tmp_path, version)) for version in ("1.0.0", "2.0.0")}
     gateway = lab.address(HOST).rpartition(".")[0] + ".1"
     lab.run(HOST, f"rm -rf {DIRECTORY} /opt/holdfast/artifacts/holdfast-test")
 
-    def fill(*tasks: dict[str, Any]) -> dict[str, dict[str, Any]]:
+    def fill_mirror(*tasks: dict[str, Any]) -> dict[str, dict[str, Any]]:
         return run("localhost", [{"holdfast.platform.mirror": {"source": "build", **task}} for task in tasks])
 
-    def ask(*tasks: dict[str, Any]) -> dict[str, dict[str, Any]]:
+    def install(*tasks: dict[str, Any]) -> dict[str, dict[str, Any]]:
         calls = [
             {
                 "name": task.pop("name"),
@@ -94,14 +96,14 @@ def test_artifacts_on_a_host(lab: RunningLab, tmp_path: Path, published: int) ->
         playbook = tmp_path / "play.yml"
         play = {"hosts": hosts, "gather_facts": False, "become": hosts == HOST, "tasks": tasks}
         playbook.write_text(yaml.safe_dump([play]), encoding="utf-8")
-        done = lab.play(playbook, ANSIBLE_STDOUT_CALLBACK="ansible.posix.json")
-        assert done.returncode == 0, done.stdout[-3000:] + done.stderr[-3000:]
-        return results(done.stdout)
+        process = lab.play(playbook, ANSIBLE_STDOUT_CALLBACK="ansible.posix.json")
+        assert process.returncode == 0, process.stdout[-3000:] + process.stderr[-3000:]
+        return results(process.stdout)
 
-    def in_use() -> str:
+    def installed_checksum() -> str:
         return lab.run(HOST, f"sha256sum < {DIRECTORY}/holdfast-test").split()[0]
 
-    fill(
+    fill_mirror(
         {"lock": locks["1.0.0"], "directory": str(mirror)},
         {"lock": locks["2.0.0"], "directory": str(mirror)},
     )
@@ -111,40 +113,40 @@ def test_artifacts_on_a_host(lab: RunningLab, tmp_path: Path, published: int) ->
         if "images" in (record := json.loads(path.read_text()))
     }
     assert len(set(built.values())) == 2
-    change(mirror, damaged, at=5000, byte=0xFF)
-    change(mirror, foreign, at=512 + 18, byte=ARM64, recorded=True)
+    copy_with_altered_byte(mirror, damaged, at=5000, byte=0xFF)
+    copy_with_altered_byte(mirror, foreign, at=512 + 18, byte=ARM64, recorded=True)
 
-    said = ask(
+    output = install(
         {"name": "look", "check": True, "lock": locks["1.0.0"], "directory": str(mirror)},
         {"name": "install", "lock": locks["1.0.0"], "directory": str(mirror)},
         {"name": "again", "lock": locks["1.0.0"], "directory": str(empty)},
     )
-    assert (said["look"]["changed"], said["look"]["programs"]) == (True, ["holdfast-test"])
-    assert (said["install"]["changed"], said["install"]["missing"]) == (True, ["holdfast-test"])
-    assert said["again"]["changed"] is False
-    assert in_use() == built["1.0.0"]
-    # It is a program that runs here: told to end, it ends well.
+    assert (output["look"]["changed"], output["look"]["programs"]) == (True, ["holdfast-test"])
+    assert (output["install"]["changed"], output["install"]["missing"]) == (True, ["holdfast-test"])
+    assert output["again"]["changed"] is False
+    assert installed_checksum() == built["1.0.0"]
+    # The binary runs on this host and exits cleanly on SIGTERM.
     assert lab.run(HOST, f"timeout --preserve-status 1 {DIRECTORY}/holdfast-test && echo ended").strip() == "ended"
 
-    said = ask(
+    output = install(
         {"name": "damaged", "lock": locks["2.0.0"], "directory": str(damaged)},
         {"name": "missing", "lock": locks["2.0.0"], "directory": str(empty)},
         {"name": "foreign", "lock": locks["2.0.0"], "directory": str(foreign)},
     )
-    assert "is damaged: its sum is" in said["damaged"]["msg"]
-    assert "holdfast-test 2.0.0 for amd64: the mirror has nothing of it" in said["missing"]["msg"]
-    assert "is for arm64, expected amd64" in said["foreign"]["msg"]
-    assert in_use() == built["1.0.0"]
+    assert "is damaged: its sum is" in output["damaged"]["msg"]
+    assert "holdfast-test 2.0.0 for amd64: the mirror has nothing of it" in output["missing"]["msg"]
+    assert "is for arm64, expected amd64" in output["foreign"]["msg"]
+    assert installed_checksum() == built["1.0.0"]
 
-    url = f"http://{gateway}:{published}"
-    said = ask(
+    url = f"http://{gateway}:{mirror_port}"
+    output = install(
         {"name": "fetch", "lock": locks["2.0.0"], "directory": str(mirror), "url": url},
         {"name": "again", "lock": locks["2.0.0"], "directory": str(mirror), "url": url},
     )
-    assert (said["fetch"]["changed"], said["fetch"]["programs"]) == (True, ["holdfast-test"])
-    assert said["again"]["changed"] is False
-    assert in_use() == built["2.0.0"]
+    assert (output["fetch"]["changed"], output["fetch"]["programs"]) == (True, ["holdfast-test"])
+    assert output["again"]["changed"] is False
+    assert installed_checksum() == built["2.0.0"]
 
-    back = ask({"name": "back", "lock": locks["1.0.0"], "directory": str(empty)})["back"]
-    assert (back["changed"], back["missing"]) == (True, [])
-    assert in_use() == built["1.0.0"]
+    rollback = install({"name": "back", "lock": locks["1.0.0"], "directory": str(empty)})["back"]
+    assert (rollback["changed"], rollback["missing"]) == (True, [])
+    assert installed_checksum() == built["1.0.0"]

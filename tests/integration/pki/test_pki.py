@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Secrets and certificates on a lab's hosts, over SSH, with everything that goes wrong in a real run."""
+"""Secrets and certificates on lab hosts, over SSH, including the failures that occur in a real run."""
 
 from __future__ import annotations
 
@@ -37,7 +37,7 @@ CERTIFICATES = {
 }
 BROKEN = [
     ("openssl genpkey -algorithm EC -pkeyopt ec_paramgen_curve:P-256 -out etcd.key", "made for another key"),
-    # A certificate whose key is lost goes before the new key comes.
+    # If the key is lost, its certificate is removed before the new key is written.
     ("rm etcd.key", "missing"),
     ("echo broken > etcd.key", "missing"),
     ("rm etcd.crt", "missing"),
@@ -46,12 +46,12 @@ BROKEN = [
     ("cp peer.crt etcd.crt", "made for another key"),
     ("ln -sf /nowhere etcd.crt", "missing"),
 ]
-"""What is done to a certificate's files, and why it is issued anew."""
+"""Commands that damage a certificate's files, each with the expected reason for reissuing the certificate."""
 
 
 @dataclass(frozen=True)
 class Run:
-    """How a run of site.yml ended. results: {task: {host: result}}."""
+    """The outcome of a run of site.yml. results: {task: {host: result}}."""
 
     status: int
     output: str
@@ -84,8 +84,8 @@ def command(*arguments: str, **variables: Any) -> list[str]:
 
 
 def play(*arguments: str, fails: bool = False, **variables: Any) -> Run:
-    """Run site.yml on the lab and return what its tasks said."""
-    done = subprocess.run(
+    """Run site.yml on the lab and return its task results."""
+    process = subprocess.run(
         command(*arguments, **variables),
         cwd=CHECKOUT,
         env=environment(ANSIBLE_STDOUT_CALLBACK="ansible.posix.json"),
@@ -93,22 +93,24 @@ def play(*arguments: str, fails: bool = False, **variables: Any) -> Run:
         text=True,
         check=False,
     )
-    assert (done.returncode != 0) == fails, done.stdout + done.stderr
-    tasks = [task for played in json.loads(done.stdout)["plays"] for task in played["tasks"]]
-    return Run(done.returncode, done.stdout + done.stderr, {task["task"]["name"]: task["hosts"] for task in tasks})
+    assert (process.returncode != 0) == fails, process.stdout + process.stderr
+    tasks = [task for play_result in json.loads(process.stdout)["plays"] for task in play_result["tasks"]]
+    return Run(
+        process.returncode, process.stdout + process.stderr, {task["task"]["name"]: task["hosts"] for task in tasks}
+    )
 
 
 def on(host: str, script: str, *, fails: bool = False) -> str:
-    """Output of a root shell's script on a host."""
-    done = subprocess.run(
+    """Run a shell script as root on a host and return its output."""
+    process = subprocess.run(
         ["docker", "exec", "-i", f"{LAB}-{host}", "sh", "-eu"],
         input=script,
         capture_output=True,
         text=True,
         check=False,
     )
-    assert (done.returncode != 0) == fails, done.stdout + done.stderr
-    return done.stdout.strip()
+    assert (process.returncode != 0) == fails, process.stdout + process.stderr
+    return process.stdout.strip()
 
 
 def fingerprint(host: str, file: str) -> str:
@@ -116,7 +118,7 @@ def fingerprint(host: str, file: str) -> str:
 
 
 def assert_pair(host: str, name: str) -> None:
-    """Key and certificate on disk belong together, and the chain leads to the root beside it."""
+    """Assert that the key and certificate on disk match, and that the chain verifies against the root beside them."""
     on(
         host,
         f"""cd {DIRECTORY}
@@ -129,10 +131,10 @@ def assert_pair(host: str, name: str) -> None:
     )
 
 
-def stored() -> list[str]:
-    """Every value in the store; a key or certificate counts by each of its lines.
+def stored_values() -> list[str]:
+    """Return every value in the secrets backend; each line of a key or certificate counts as a value.
 
-    The first line of an OpenSSH key says how it is stored, as every other one's does (PROTOCOL.key of OpenSSH).
+    The first line of an OpenSSH key only describes the format and is the same in all keys (PROTOCOL.key of OpenSSH).
     """
     values = []
     for path in sorted((HOME / "secrets").glob("*.yml")):
@@ -153,7 +155,7 @@ def lab() -> Iterator[RunningLab]:
 
 @pytest.fixture
 def fresh() -> None:
-    """A site without secrets, hosts without certificates."""
+    """A site without secrets, and hosts without certificates."""
     shutil.rmtree(HOME / "secrets", ignore_errors=True)
     for host in HOSTS:
         on(host, "rm -rf /etc/holdfast /root/secret")
@@ -161,22 +163,24 @@ def fresh() -> None:
 
 @pytest.fixture
 def issued(fresh: None) -> None:
-    """The same after one run."""
+    """A fresh site after one run."""
     play()
 
 
-def test_check_mode_then_a_run_then_nothing_to_do(fresh: None) -> None:
-    dry = play("--check")
-    assert dry.changed
+def test_check_mode_writes_nothing_and_first_run_is_idempotent(fresh: None) -> None:
+    dry_run = play("--check")
+    assert dry_run.changed
     assert not (HOME / "secrets").exists()
     on("data-a1", "test ! -e /etc/holdfast")
-    digests = {result["ansible_facts"]["test_digest"] for result in dry.results["Read a secret on every host"].values()}
+    digests = {
+        result["ansible_facts"]["test_digest"] for result in dry_run.results["Read a secret on every host"].values()
+    }
     assert len(digests) == 1, "a placeholder is the same for all hosts of a run"
 
     first = play()
-    made = next(iter(first.results["Create the secrets that are missing"].values()))
-    assert made["created"] == next(iter(dry.results["Create the secrets that are missing"].values()))["created"]
-    assert {"etcd/root", "pki/root_key", "postgresql/superuser"} <= set(made["created"])
+    creation = next(iter(first.results["Create the secrets that are missing"].values()))
+    assert creation["created"] == next(iter(dry_run.results["Create the secrets that are missing"].values()))["created"]
+    assert {"etcd/root", "pki/root_key", "postgresql/superuser"} <= set(creation["created"])
     assert len(first.results["Create the secrets that are missing"]) == 1, "once, not once for each host"
     assert first.certificate()["round_trips"] == 2
     for host in HOSTS:
@@ -192,8 +196,8 @@ def test_check_mode_then_a_run_then_nothing_to_do(fresh: None) -> None:
     assert {path.stat().st_mode & 0o777 for path in (HOME / "secrets").iterdir()} == {0o600}
 
 
-def test_members_talk_over_tls_and_refuse_strangers(issued: None) -> None:
-    """Both sides verify: names by the server's certificate, the client by the site's CA."""
+def test_mtls_accepts_members_and_rejects_clients_without_certificate(issued: None) -> None:
+    """Mutual TLS: the client verifies the names in the server certificate, the server verifies against the site CA."""
     tls = f"-CAfile {DIRECTORY}/ca.crt -verify_return_error -cert {DIRECTORY}/etcd.crt -cert_chain {DIRECTORY}/etcd.crt"
     server = f"openssl s_server {tls} -key {DIRECTORY}/etcd.key -accept 9443 -Verify 2 -www"
     on("data-b1", f"cd /tmp; nohup {server} > log 2>&1 &")
@@ -205,45 +209,47 @@ def test_members_talk_over_tls_and_refuse_strangers(issued: None) -> None:
         address = on("data-b1", "hostname -I").split()[0]
         assert "Verify return code: 0 (ok)" in on("data-a1", f"{client} -verify_ip {address}")
         on("data-a1", f"{client} -verify_hostname data-a1", fails=True)
-        stranger = f"openssl s_client -connect data-b1:9443 -CAfile {DIRECTORY}/ca.crt"
-        assert "certificate required" in on("data-a1", f"(echo GET /; sleep 1) | timeout 10 {stranger} 2>&1 || true")
+        anonymous_client = f"openssl s_client -connect data-b1:9443 -CAfile {DIRECTORY}/ca.crt"
+        assert "certificate required" in on(
+            "data-a1", f"(echo GET /; sleep 1) | timeout 10 {anonymous_client} 2>&1 || true"
+        )
     finally:
         on("data-b1", "pkill -x openssl")
 
 
 @pytest.mark.full
-def test_renewal(issued: None) -> None:
-    """On a busy machine a certificate of half a minute may have expired before the run that should renew it in time."""
-    late = {"two thirds of its life are over", "expired"}
+def test_certificates_are_renewed_when_due_and_keep_their_key(issued: None) -> None:
+    """On a busy machine, a 30-second certificate may expire before the run that should renew it early."""
+    renewal_reasons = {"two thirds of its life are over", "expired"}
     key, old = fingerprint("data-a1", "etcd.key"), fingerprint("data-a1", "etcd.crt")
     assert set(play(test_lifetime="30s").reasons().values()) == {"lives longer than wanted"}
     short = fingerprint("data-a1", "etcd.crt")
     assert short != old
     time.sleep(21)
-    assert set(play("--check", test_lifetime="30s").reasons().values()) <= late
+    assert set(play("--check", test_lifetime="30s").reasons().values()) <= renewal_reasons
     assert fingerprint("data-a1", "etcd.crt") == short
-    assert set(play(test_lifetime="30s").reasons().values()) <= late
+    assert set(play(test_lifetime="30s").reasons().values()) <= renewal_reasons
     time.sleep(31)
     assert set(play().reasons().values()) == {"expired"}
     assert fingerprint("data-a1", "etcd.key") == key
     assert_pair("data-a1", "etcd")
 
 
-def test_what_is_broken_is_mended_and_nothing_else(issued: None) -> None:
-    """Three of them at a time, one on each host; the last host stays whole once."""
+def test_only_damaged_certificates_are_reissued(issued: None) -> None:
+    """Three faults per run, one on each host; in one run the last host is left intact."""
     for begin in range(0, len(BROKEN), len(HOSTS)):
         broken = dict(zip(HOSTS, BROKEN[begin : begin + len(HOSTS)], strict=False))
         for host, (script, _) in broken.items():
             on(host, f"cd {DIRECTORY}; {script}")
-        mended = play()
+        repaired = play()
         for host in HOSTS:
-            assert mended.reasons(host) == {"etcd": broken.get(host, ("", ""))[1], "peer": ""}, broken
+            assert repaired.reasons(host) == {"etcd": broken.get(host, ("", ""))[1], "peer": ""}, broken
             assert_pair(host, "etcd")
     assert not play().changed
 
 
-def test_a_unit_that_holds_the_old_certificate_is_reloaded(fresh: None) -> None:
-    """A unit that bundle and member run notes its reloads; a run that ends after the certificate does not lose one."""
+def test_unit_is_reloaded_once_after_its_certificate_is_reissued(fresh: None) -> None:
+    """A unit managed by bundle and member records its reloads. A run that stops after issuing does not lose one."""
     effects = {"test_effects": {"pki-test.service": "reload"}}
     variables = {"test_unit": True, **effects}
     on("data-a1", "rm -rf /var/tmp/reloads /var/lib/holdfast/bundles/etcd")
@@ -260,28 +266,28 @@ def test_a_unit_that_holds_the_old_certificate_is_reloaded(fresh: None) -> None:
     assert on("data-a1", "cat /var/tmp/reloads") == "reloaded"
 
 
-def test_names_and_usage_follow_the_declaration(issued: None) -> None:
-    on("data-a1", "rm -rf /var/lib/holdfast/bundles/etcd")  # new names would wait for it
+def test_certificate_is_reissued_when_declared_names_change(issued: None) -> None:
+    on("data-a1", "rm -rf /var/lib/holdfast/bundles/etcd")  # with a bundle present, new names would wait for it
     more = {**CERTIFICATES, "etcd": {**CERTIFICATES["etcd"], "names": ["etcd", "kv"], "usage": ["server"]}}
     run = play(test_certificates=more)
     assert run.reasons() == {"etcd": "lacks the names kv.lab.internal", "peer": ""}
     assert "DNS:kv.lab.internal" in on("data-a1", f"openssl x509 -in {DIRECTORY}/etcd.crt -noout -ext subjectAltName")
-    back = play()
-    assert back.reasons() == {"etcd": "has names that are not wanted: kv.lab.internal", "peer": ""}
+    reverted = play()
+    assert reverted.reasons() == {"etcd": "has names that are not wanted: kv.lab.internal", "peer": ""}
 
 
-def test_another_authority_replaces_everything(issued: None) -> None:
+def test_new_ca_needs_confirmation_and_reissues_all_certificates(issued: None) -> None:
     (HOME / "secrets" / "pki.yml").unlink()
-    named = re.search(r"site_give_up=(secrets/[0-9a-f]{12}) ", play(fails=True).output)
-    assert named
+    confirmation = re.search(r"site_give_up=(secrets/[0-9a-f]{12}) ", play(fails=True).output)
+    assert confirmation
     assert not (HOME / "secrets" / "pki.yml").exists()
-    run = play(test_give_up=named[1])
+    run = play(test_give_up=confirmation[1])
     assert set(run.reasons().values()) == {"issued by another CA"}
     assert f"{DIRECTORY}/ca.crt" in run.certificate()["paths"]
     assert_pair("data-a1", "etcd")
 
 
-def test_the_root_key_may_go_offline(issued: None) -> None:
+def test_certificates_are_issued_with_the_root_key_offline(issued: None) -> None:
     path, password = HOME / "secrets" / "pki.yml", HOME / "vault-password"
     vault = [BIN / "ansible-vault"]
     subprocess.run([*vault, "decrypt", "--vault-password-file", password, path], check=True)
@@ -295,27 +301,29 @@ def test_the_root_key_may_go_offline(issued: None) -> None:
     assert_pair("data-a1", "etcd")
 
 
-def test_owner_and_openssl_may_come_later(fresh: None) -> None:
+def test_missing_owner_or_openssl_fails_only_outside_check_mode(fresh: None) -> None:
     later = {"etcd": {"owner": "not-yet", "group": "not-yet"}}
-    bare = {"PATH": "/nowhere"}
-    dry = play("--check", test_certificates=later, test_environment=bare)
-    assert dry.certificate()["changed"]
-    play()  # the CA is there, the host's check mode still has no key for this one
-    dry = play("--check", test_certificates=later, test_environment=bare, test_directory="/etc/holdfast/later")
-    assert dry.reasons() == {"etcd": "the host has no key yet"}
+    empty_path = {"PATH": "/nowhere"}
+    dry_run = play("--check", test_certificates=later, test_environment=empty_path)
+    assert dry_run.certificate()["changed"]
+    play()  # creates the CA; in check mode the host still has no key for the other directory
+    dry_run = play(
+        "--check", test_certificates=later, test_environment=empty_path, test_directory="/etc/holdfast/later"
+    )
+    assert dry_run.reasons() == {"etcd": "the host has no key yet"}
     failed = play(fails=True, test_certificates=later, test_directory="/etc/holdfast/later")
     assert "the key belongs to not-yet:not-yet, and this host has no such user or group" in failed.output
     on("data-a1", "test ! -e /etc/holdfast/later")
-    failed = play(fails=True, test_environment=bare, test_directory="/etc/holdfast/later")
+    failed = play(fails=True, test_environment=empty_path, test_directory="/etc/holdfast/later")
     assert "openssl" in failed.certificate()["msg"]
     assert "not installed on this host" in failed.certificate()["msg"]
 
 
-def test_nothing_secret_is_shown_or_leaves_the_controller(fresh: None) -> None:
-    """The values are looked for in the most talkative output, on the hosts, and in their journals."""
+def test_secrets_do_not_leak_into_output_host_files_or_journal(fresh: None) -> None:
+    """Search for the secret values in verbose output, in files on the host, and in its journal."""
     outputs = []
     for arguments in (["--check", "--diff", "-vvv"], ["--diff", "-vvv"], ["--diff", "-vvv"]):
-        done = subprocess.run(
+        process = subprocess.run(
             command(*arguments, test_copy=True),
             cwd=CHECKOUT,
             env=environment(ANSIBLE_STDOUT_CALLBACK="ansible.builtin.default"),
@@ -323,8 +331,8 @@ def test_nothing_secret_is_shown_or_leaves_the_controller(fresh: None) -> None:
             text=True,
             check=True,
         )
-        outputs.append(done.stdout + done.stderr)
-    values = stored()
+        outputs.append(process.stdout + process.stderr)
+    values = stored_values()
     assert len(values) > 10
     for output in outputs:
         assert "etcd.crt: missing" in output or output is not outputs[1]
@@ -338,7 +346,7 @@ def test_nothing_secret_is_shown_or_leaves_the_controller(fresh: None) -> None:
     on("data-a1", search)
 
 
-def test_two_runs_at_once_agree(fresh: None) -> None:
+def test_concurrent_runs_converge_on_the_same_secrets(fresh: None) -> None:
     runs = [
         subprocess.Popen(
             command(test_extra={"shop": {name: {"length": 16}}}),
@@ -359,11 +367,11 @@ def test_two_runs_at_once_agree(fresh: None) -> None:
 
 
 @pytest.mark.parametrize("points", [4, pytest.param(12, marks=pytest.mark.full)])
-def test_a_run_killed_anywhere_goes_on(fresh: None, points: int) -> None:
-    """SIGKILL to all of a run's processes, at points from its start to its end; nothing is ever half there."""
+def test_run_killed_at_any_point_leaves_valid_files_and_resumes(fresh: None, points: int) -> None:
+    """Send SIGKILL to all processes of a run, at points from start to end; no file is ever partially written."""
     begin = time.monotonic()
     play()
-    whole = time.monotonic() - begin
+    duration = time.monotonic() - begin
     for host in HOSTS:
         on(host, f"rm -rf {DIRECTORY}")
     shutil.rmtree(HOME / "secrets")
@@ -376,7 +384,7 @@ def test_a_run_killed_anywhere_goes_on(fresh: None, points: int) -> None:
             stderr=subprocess.DEVNULL,
             start_new_session=True,
         )
-        time.sleep(whole * point / points)
+        time.sleep(duration * point / points)
         with contextlib.suppress(ProcessLookupError):
             os.killpg(run.pid, signal.SIGKILL)
         run.wait()
@@ -392,7 +400,7 @@ def test_a_run_killed_anywhere_goes_on(fresh: None, points: int) -> None:
             )
         if point % 2:
             on("data-a1", f"rm -rf {DIRECTORY}")
-        stored()
+        stored_values()
     play()
     for host in HOSTS:
         assert_pair(host, "etcd")
@@ -400,7 +408,7 @@ def test_a_run_killed_anywhere_goes_on(fresh: None, points: int) -> None:
 
 
 @pytest.mark.parametrize(
-    ("spoil", "said"),
+    ("corrupt", "message"),
     [
         (lambda _: (HOME / "vault-password").write_text("wrong"), "none of the vault passwords opens it"),
         (lambda _: (HOME / "vault-password").unlink(), "secrets_vault_password_file: "),
@@ -409,38 +417,38 @@ def test_a_run_killed_anywhere_goes_on(fresh: None, points: int) -> None:
         (lambda secrets: (secrets / "etcd.yml").write_text("root: {current: x}\n"), "is not an Ansible Vault file"),
     ],
 )
-def test_a_store_that_cant_be_used_stops_the_run_before_any_host(issued: None, spoil: Any, said: str) -> None:
+def test_unusable_secrets_backend_fails_the_run_before_issuing(issued: None, corrupt: Any, message: str) -> None:
     secrets, password = HOME / "secrets", (HOME / "vault-password").read_text()
-    kept = {path.name: path.read_bytes() for path in secrets.iterdir()}
+    original = {path.name: path.read_bytes() for path in secrets.iterdir()}
     try:
-        spoil(secrets)
-        spoilt = {path.name: path.read_bytes() for path in secrets.iterdir()}
+        corrupt(secrets)
+        corrupted = {path.name: path.read_bytes() for path in secrets.iterdir()}
         failed = play(fails=True)
-        assert said in failed.output
+        assert message in failed.output
         assert "Issue the certificates" not in failed.results
-        assert {path.name: path.read_bytes() for path in secrets.iterdir()} == spoilt
+        assert {path.name: path.read_bytes() for path in secrets.iterdir()} == corrupted
         listing = [str(BIN / "ansible-inventory"), "--graph"]
         subprocess.run(listing, cwd=CHECKOUT, env=environment(), capture_output=True, check=True)
     finally:
         (HOME / "vault-password").write_text(password)
-        for name, data in kept.items():
+        for name, data in original.items():
             (secrets / name).write_bytes(data)
     assert not play().changed
 
 
-def test_a_full_disk_on_the_controller(issued: None) -> None:
+def test_full_controller_disk_leaves_secrets_unchanged(issued: None) -> None:
     secrets = HOME / "secrets"
-    kept = {path.name: path.read_bytes() for path in secrets.iterdir() if path.suffix == ".yml"}
+    original = {path.name: path.read_bytes() for path in secrets.iterdir() if path.suffix == ".yml"}
     subprocess.run(["mount", "-t", "tmpfs", "-o", "size=256k,mode=0700", "tmpfs", secrets], check=True)
     try:
-        for name, data in kept.items():
+        for name, data in original.items():
             (secrets / name).write_bytes(data)
         with contextlib.suppress(OSError), (secrets / "ballast").open("wb", buffering=0) as ballast:
             while True:
                 ballast.write(bytes(1024))
         failed = play(fails=True, test_extra={"etcd": {"another": {"length": 4096}}})
         assert "etcd.yml: can't be written, what was there is unchanged: No space left on device" in failed.output
-        assert {path.name: path.read_bytes() for path in secrets.iterdir() if path.suffix == ".yml"} == kept
+        assert {path.name: path.read_bytes() for path in secrets.iterdir() if path.suffix == ".yml"} == original
         assert not list(secrets.glob(".*.tmp"))
         (secrets / "ballast").unlink()
         assert play(test_extra={"etcd": {"another": {"length": 4096}}}).changed
@@ -448,7 +456,7 @@ def test_a_full_disk_on_the_controller(issued: None) -> None:
         subprocess.run(["umount", secrets], check=True)
 
 
-def test_a_full_disk_on_the_host(issued: None) -> None:
+def test_full_host_disk_leaves_certificate_files_unchanged(issued: None) -> None:
     script = f"""cp -a {DIRECTORY} /tmp/kept; mount -t tmpfs -o size=32k tmpfs {DIRECTORY}
     cp -a /tmp/kept/. {DIRECTORY}; rm -r /tmp/kept; cat /dev/zero > {DIRECTORY}/ballast || true"""
     on("data-a1", script)
@@ -465,7 +473,7 @@ def test_a_full_disk_on_the_host(issued: None) -> None:
 
 
 @pytest.mark.parametrize(
-    ("variables", "said"),
+    ("variables", "message"),
     [
         ({"test_secret": "etcd/rot"}, "nothing declares it: add secrets.rot to roles/etcd/meta/service.yml"),
         ({"test_secret": "etcd"}, "'etcd' is no secret; write <owner>/<name>"),
@@ -476,5 +484,5 @@ def test_a_full_disk_on_the_host(issued: None) -> None:
         ({"test_extra": {"etcd": {"x": {"size": 1}}}}, "extra.etcd.x: unknown key 'size'"),
     ],
 )
-def test_mistakes_are_named(variables: dict[str, Any], said: str) -> None:
-    assert said in play(fails=True, **variables).output
+def test_invalid_task_input_fails_with_a_specific_error(variables: dict[str, Any], message: str) -> None:
+    assert message in play(fails=True, **variables).output

@@ -1,9 +1,9 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The key-value backend against a real Vault: what holds with the unit tests' stand-in holds here, and its faults.
+"""The KV backend against a real Vault: the contract tests that also run against the fake, plus server faults.
 
-Building Vault takes minutes, once per machine, so these are tests of `make test-full`.
+Building Vault takes minutes, once per machine, so these tests run only in `make test-full`.
 """
 
 from __future__ import annotations
@@ -26,7 +26,7 @@ pytestmark = pytest.mark.full
 
 
 @pytest.fixture(scope="session", autouse=True)
-def built() -> None:
+def build_vault() -> None:
     vault.build()
 
 
@@ -52,36 +52,36 @@ def small_disk(tmp_path: Path) -> Iterator[Path]:
     subprocess.run(["umount", "--lazy", str(disk)], check=True)
 
 
-def test_killed_and_started_again_it_has_the_old_state(server: Vault) -> None:
+def test_server_killed_during_a_write_restarts_with_the_old_state(server: Vault) -> None:
     put(server, root=ONE, app=ROTATING)
-    run = store(server)
-    with refused("It went away while the entry was written"), run.transaction("etcd") as held:
-        held["new"] = ONE
+    backend = store(server)
+    with refused("It went away while the entry was written"), backend.transaction("etcd") as secrets:
+        secrets["new"] = ONE
         server.stop()
     server.start()
     with refused("the server is sealed, or can't work"):
-        run.read("etcd")
+        backend.read("etcd")
     server.unseal()
     assert store(server).read("etcd") == {"root": ONE, "app": ROTATING}
 
 
-def test_a_full_disk_of_the_server_leaves_the_old_state(tmp_path: Path, small_disk: Path) -> None:
+def test_full_server_disk_keeps_the_last_successful_write(tmp_path: Path, small_disk: Path) -> None:
     server = Vault(tmp_path, small_disk / "storage")
     try:
         put(server, root=ONE)
-        run = store(server)
+        backend = store(server)
         (small_disk / "ballast").write_bytes(b"x" * shutil.disk_usage(small_disk).free)
-        kept = {"root": ONE}
-        with pytest.raises(SecretsError) as caught:  # noqa: PT012 - what fits into its files' free pages is written
+        expected = {"root": ONE}
+        with pytest.raises(SecretsError) as caught:  # noqa: PT012 - writes succeed while its files have free pages
             for number in range(200):
-                with run.transaction("etcd") as held:
-                    held["new"] = replace(ONE, current=f"{number}" * 100_000)
-                kept["new"] = held["new"]
+                with backend.transaction("etcd") as secrets:
+                    secrets["new"] = replace(ONE, current=f"{number}" * 100_000)
+                expected["new"] = secrets["new"]
         assert "hunter2" not in str(caught.value)
         (small_disk / "ballast").unlink()
         server.stop()
         server.start()
         server.unseal()
-        assert store(server).read("etcd") == kept
+        assert store(server).read("etcd") == expected
     finally:
         server.stop()

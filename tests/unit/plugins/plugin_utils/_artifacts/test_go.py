@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What Go is called with. That it builds, and twice the same, is in tests/integration/test_mirror.py."""
+"""How Go is invoked. Real builds and their reproducibility are tested in tests/integration/test_mirror.py."""
 
 from __future__ import annotations
 
@@ -21,21 +21,21 @@ def recipe(name: str) -> tuple[lock.Build, lock.Artifact]:
     return build, LOCK.artifacts[name]
 
 
-def test_the_module_requires_the_program_and_replaces_what_its_own_module_does() -> None:
+def test_go_mod_requires_the_module_and_repeats_its_replace_directives() -> None:
     text = go.module(*recipe("kubernetes")).splitlines()
     assert text[:3] == ["module example.invalid/holdfast", "", f"go {LOCK.go}"]
     assert "require k8s.io/kubernetes v1.36.3" in text
     assert "replace k8s.io/streaming => k8s.io/streaming v0.36.3" in text
 
 
-def test_another_module_may_replace_one_and_versions_may_be_excluded() -> None:
+def test_go_mod_supports_replacement_modules_and_excluded_versions() -> None:
     _, artifact = recipe("etcd")
     build = lock.Build({}, {}, {"a.org/x": "b.org/y@v1.0.0"}, {"c.org/z": "v2.0.0"}, [], {}, {}, {})
     lines = go.module(build, artifact).splitlines()
     assert lines[-2:] == ["replace a.org/x => b.org/y v1.0.0", "exclude c.org/z v2.0.0"]
 
 
-def test_versions_are_stamped_and_paths_left_out() -> None:
+def test_build_command_stamps_versions_and_trims_paths() -> None:
     argv = go.command(*recipe("kubernetes"), ["k8s.io/kubernetes/cmd/kubeadm"], "out/")
     flags = next(word for word in argv if word.startswith("-ldflags="))
     assert "-X=k8s.io/component-base/version.gitMajor=1 " in f"{flags} "
@@ -43,30 +43,30 @@ def test_versions_are_stamped_and_paths_left_out() -> None:
     assert "-trimpath" in argv
 
 
-def test_the_build_does_not_depend_on_settings_of_the_user() -> None:
-    given = {"GOFLAGS": "-tags=x -p=1 -mod=vendor", "GOPRIVATE": "*", "GONOSUMDB": "*"}
-    found = go.environment("1.26.8", "arm64", given)
-    assert found["GOFLAGS"] == "-p=1"
-    assert (found["GOPRIVATE"], found["GONOSUMDB"], found["CGO_ENABLED"]) == ("", "", "0")
-    assert (found["GOARCH"], found["GOTOOLCHAIN"]) == ("arm64", "go1.26.8")
-    assert not {"GOPROXY", "GOSUMDB", "GOCACHE"} & found.keys()
+def test_build_environment_overrides_user_go_settings() -> None:
+    user_environment = {"GOFLAGS": "-tags=x -p=1 -mod=vendor", "GOPRIVATE": "*", "GONOSUMDB": "*"}
+    environment = go.environment("1.26.8", "arm64", user_environment)
+    assert environment["GOFLAGS"] == "-p=1"
+    assert (environment["GOPRIVATE"], environment["GONOSUMDB"], environment["CGO_ENABLED"]) == ("", "", "0")
+    assert (environment["GOARCH"], environment["GOTOOLCHAIN"]) == ("arm64", "go1.26.8")
+    assert not {"GOPROXY", "GOSUMDB", "GOCACHE"} & environment.keys()
 
 
 SOURCE = 'package main\n\nimport (\n\t"fmt"\n\t_ "example.org/a"\n\t"example.org/b"\n)\n'
 
 
-def test_imports_are_left_out_of_a_source() -> None:
+def test_omitted_imports_are_removed_from_the_source() -> None:
     changed = go.without(SOURCE, ["example.org/a"], "main.go")
     assert changed == 'package main\n\nimport (\n\t"fmt"\n\t"example.org/b"\n)\n'
 
 
-def test_an_import_that_is_not_there_is_an_error_of_the_lock_file() -> None:
+def test_omitting_an_absent_import_fails() -> None:
     with pytest.raises(Failed, match=r"main\.go: does not import example.org/c"):
         go.without(SOURCE, ["example.org/c"], "main.go")
 
 
 @pytest.mark.parametrize(
-    ("script", "told"),
+    ("script", "message"),
     [
         (None, "no `go` in PATH"),
         ("echo go1.19.8", "is go1.19.8, too old to build artifacts, which need 1.26.8"),
@@ -77,18 +77,18 @@ def test_an_import_that_is_not_there_is_an_error_of_the_lock_file() -> None:
         ('echo go1.26.8; if [ "$GOTOOLCHAIN" != local ]; then echo off; fi', "GOSUMDB is off"),
     ],
 )
-def test_a_go_that_can_not_build_is_named_with_what_to_do(
-    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, script: str | None, told: str
+def test_unusable_go_toolchain_fails_with_the_reason(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, script: str | None, message: str
 ) -> None:
     if script is not None:
         (tmp_path / "go").write_text(f"#!/bin/sh\n{script}\n", encoding="utf-8")
         (tmp_path / "go").chmod(0o755)
     monkeypatch.setenv("PATH", str(tmp_path))
-    with pytest.raises(Failed, match=told):
+    with pytest.raises(Failed, match=message):
         go.ready("1.26.8")
 
 
-def test_an_older_go_gets_the_one_that_is_pinned(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_older_go_switches_to_the_pinned_toolchain(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     script = 'if [ "$GOTOOLCHAIN" = local ]; then echo go1.24.4; else echo "$GOTOOLCHAIN"; echo sum.golang.org; fi'
     (tmp_path / "go").write_text(f"#!/bin/sh\n{script}\n", encoding="utf-8")
     (tmp_path / "go").chmod(0o755)
@@ -96,7 +96,7 @@ def test_an_older_go_gets_the_one_that_is_pinned(tmp_path: Path, monkeypatch: py
     assert go.ready("1.26.8") == "go1.26.8"
 
 
-def test_a_module_is_changed_in_a_copy(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_module_is_patched_in_a_copy(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     origin, work = tmp_path / "origin", tmp_path / "work"
     (origin / "cmd").mkdir(parents=True)
     work.mkdir()
@@ -113,9 +113,7 @@ def test_a_module_is_changed_in_a_copy(tmp_path: Path, monkeypatch: pytest.Monke
     assert (origin / "cmd/main.go").read_text() == SOURCE
 
 
-def test_a_program_of_this_collection_is_built_from_all_its_packages(
-    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
-) -> None:
+def test_in_tree_binary_is_built_with_all_its_packages(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     source, work, output = tmp_path / "programs/demo", tmp_path / "work", tmp_path / "output"
     for directory in (source / "part", work, output):
         directory.mkdir(parents=True)
@@ -130,10 +128,10 @@ def test_a_program_of_this_collection_is_built_from_all_its_packages(
     assert [path.name for path in output.iterdir()] == ["go.mod"]
 
 
-def test_an_edit_is_made_wherever_its_text_stands() -> None:
+def test_edit_replaces_every_occurrence_literally() -> None:
     assert go.edited("a(1); b; a(1)", {"a(1)": r"c{\1}"}, "main.go") == r"c{\1}; b; c{\1}"
 
 
-def test_an_edit_that_no_longer_fits_is_refused() -> None:
+def test_edit_that_no_longer_matches_is_rejected() -> None:
     with pytest.raises(Failed, match=r"main\.go: does not contain `d`, which `edit` names"):
         go.edited("a; b", {"a": "c", "d": "e"}, "main.go")

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The lock file: what is read from it, and every way in which it is refused."""
+"""Parsing and validation of the lock file."""
 
 from __future__ import annotations
 
@@ -29,16 +29,16 @@ ENTRY: dict[str, Any] = {
 
 
 def changed(entry: dict[str, Any], path: str, value: Any) -> dict[str, Any]:
-    """An entry with another value at a path, or without it (None)."""
+    """Return a copy of the entry with the value at a path replaced, or removed if the value is None."""
     result = copy.deepcopy(entry)
     *parents, last = path.split(".")
-    at = result
+    node = result
     for parent in parents:
-        at = at[parent]
+        node = node[parent]
     if value is None:
-        del at[last]
+        del node[last]
     else:
-        at[last] = value
+        node[last] = value
     return result
 
 
@@ -48,7 +48,7 @@ def load(directory: Path, entry: dict[str, Any]) -> artifact_lock.Artifact:
     return artifact_lock.load(path).artifacts["demo"]
 
 
-def test_the_lock_file_of_the_collection_is_in_order() -> None:
+def test_collection_lock_file_is_valid() -> None:
     lock = artifact_lock.load()
     assert lock.artifacts["etcd"].images[0].reference == f"registry.k8s.io/etcd:{lock.artifacts['etcd'].version}-0"
     assert all(artifact.build for artifact in lock.artifacts.values())
@@ -62,7 +62,7 @@ def test_placeholders_are_filled_in(tmp_path: Path) -> None:
 
 
 @pytest.mark.parametrize(
-    ("path", "value", "complaint"),
+    ("path", "value", "message"),
     [
         ("version", "v1.2.3", "artifacts.demo.version (\"v1.2.3\"): not valid here; a version"),
         ("install", ["dmo"], "artifacts.demo.install (\"dmo\"): is not built; did you mean 'demo'?"),
@@ -81,14 +81,16 @@ def test_placeholders_are_filled_in(tmp_path: Path) -> None:
         ("install", None, "artifacts.demo.install: missing; name the programs"),
     ],
 )  # fmt: skip
-def test_what_is_wrong_is_told_with_file_key_and_reason(tmp_path: Path, path: str, value: Any, complaint: str) -> None:
+def test_invalid_entry_is_reported_with_file_key_and_reason(
+    tmp_path: Path, path: str, value: Any, message: str
+) -> None:
     with pytest.raises(InvalidError) as raised:
         load(tmp_path, changed(ENTRY, path, value))
     assert "artifacts.lock.yml: " in str(raised.value)
-    assert complaint in str(raised.value)
+    assert message in str(raised.value)
 
 
-def test_an_entry_that_comes_from_nowhere_is_refused(tmp_path: Path) -> None:
+def test_entry_without_build_or_release_is_rejected(tmp_path: Path) -> None:
     with pytest.raises(InvalidError, match=r"artifacts\.demo: comes from nowhere; give build or release"):
         load(tmp_path, {"version": "1.2.3", "install": ["demo"]})
 
@@ -100,12 +102,12 @@ def test_an_entry_that_comes_from_nowhere_is_refused(tmp_path: Path) -> None:
         ("version", "1.2.4", True, True),
         ("images.demo.entrypoint", ["/demo", "-x"], False, True),
         ("release.checksum", "https://example.org/other", False, False),
-        # What sum is expected makes no other program.
+        # The expected checksum does not affect the binary.
         ("build.sha256", {"amd64": "0" * 64}, False, False),
         ("images.demo.digest", "sha256:" + "0" * 64, False, False),
     ],
 )
-def test_a_key_changes_with_what_makes_another_result(
+def test_cache_key_changes_only_with_inputs_that_affect_the_result(
     tmp_path: Path, path: str, value: Any, build: bool, files: bool
 ) -> None:
     before, after = load(tmp_path, ENTRY), load(tmp_path, changed(ENTRY, path, value))
@@ -123,7 +125,7 @@ def test_a_key_changes_with_what_makes_another_result(
         ("testdata/x", False),
     ],
 )
-def test_a_key_changes_with_the_sources_of_a_program_of_this_collection(
+def test_cache_key_tracks_in_tree_sources_but_not_their_tests(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, file: str, differs: bool
 ) -> None:
     monkeypatch.setattr(artifact_lock, "COLLECTION", tmp_path)
@@ -136,12 +138,12 @@ def test_a_key_changes_with_the_sources_of_a_program_of_this_collection(
     assert (demo.key("install", "amd64", "build") != before) == differs
 
 
-def test_keys_differ_by_architecture_and_source(tmp_path: Path) -> None:
+def test_cache_keys_differ_by_architecture_and_source(tmp_path: Path) -> None:
     demo = load(tmp_path, ENTRY)
     cases = [("amd64", "build"), ("arm64", "build"), ("amd64", "release")]
     assert len({demo.key("files", *case) for case in cases}) == 3
 
 
-def test_an_unknown_name_is_refused() -> None:
+def test_unknown_artifact_name_is_rejected_with_a_suggestion() -> None:
     with pytest.raises(InvalidError, match=r"artifacts\.etcdd: there is no such artifact; did you mean 'etcd'"):
         artifact_lock.load().chosen(["etcdd"])

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Vendors' releases: where they are, and that nothing is taken which is not what the vendor's list says."""
+"""Vendor releases: download URLs, and verification against the vendor's checksum file."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ OTHER = "b" * 64
 
 
 @pytest.mark.parametrize(
-    ("text", "found"),
+    ("text", "expected"),
     [
         (f"{SUM}", SUM),
         (f"{SUM.upper()}\n", SUM),
@@ -35,15 +35,15 @@ OTHER = "b" * 64
         ("", "no SHA-256 for demo.tgz"),
     ],
 )
-def test_the_sum_is_found_in_what_vendors_publish(text: str, found: str) -> None:
-    if len(found) == 64:
-        assert artifact_release.sum_of(text, "demo.tgz") == found
+def test_checksum_is_parsed_from_vendor_checksum_files(text: str, expected: str) -> None:
+    if len(expected) == 64:
+        assert artifact_release.sum_of(text, "demo.tgz") == expected
     else:
-        with pytest.raises(Failed, match=found):
+        with pytest.raises(Failed, match=expected):
             artifact_release.sum_of(text, "demo.tgz")
 
 
-def test_one_archive_is_downloaded_once_and_each_program_by_itself() -> None:
+def test_archive_is_one_download_and_bare_binaries_are_one_each() -> None:
     lock = artifact_lock.load()
     (etcd,) = artifact_release.downloads(lock.artifacts["etcd"], "arm64")
     assert etcd.url.endswith("/v3.6.8/etcd-v3.6.8-linux-arm64.tar.gz")
@@ -52,13 +52,13 @@ def test_one_archive_is_downloaded_once_and_each_program_by_itself() -> None:
     assert [download.url.rpartition("/")[2] for download in kubernetes] == ["kubeadm", "kubelet", "kubectl"]
 
 
-def artifact(directory: Path, sums: str, pinned: dict[str, str] | None = None) -> artifact_lock.Artifact:
-    """A vendor that publishes one archive with the program `bin/demo`, here in a directory."""
+def artifact(directory: Path, checksums: str, pinned: dict[str, str] | None = None) -> artifact_lock.Artifact:
+    """Simulate, in a directory, a vendor that publishes one archive with the binary `bin/demo`."""
     with tarfile.open(directory / "demo.tgz", "w:gz") as archive:
         entry = tarfile.TarInfo("bin/demo")
         entry.size = 4
         archive.addfile(entry, io.BytesIO(b"demo"))
-    (directory / "sums").write_text(sums.format(sum=digest(directory)), encoding="utf-8")
+    (directory / "sums").write_text(checksums.format(sum=digest(directory)), encoding="utf-8")
     url = f"file://{directory}"
     release = artifact_lock.Release(f"{url}/demo.tgz", f"{url}/sums", "bin/{program}", pinned or {})
     return artifact_lock.Artifact("demo", "1.0.0", "1.26.8", ["demo"], "/usr/local/bin", release, None, [])
@@ -76,46 +76,46 @@ def fetch(directory: Path, demo: artifact_lock.Artifact) -> Path:
     return output / "demo"
 
 
-def test_a_program_is_fetched_when_the_vendors_sum_is_right(tmp_path: Path) -> None:
-    program = fetch(tmp_path, artifact(tmp_path, "{sum}  demo.tgz\n"))
-    assert program.read_bytes() == b"demo"
-    assert program.stat().st_mode & 0o777 == 0o755
+def test_binary_is_fetched_when_the_vendor_checksum_matches(tmp_path: Path) -> None:
+    binary = fetch(tmp_path, artifact(tmp_path, "{sum}  demo.tgz\n"))
+    assert binary.read_bytes() == b"demo"
+    assert binary.stat().st_mode & 0o777 == 0o755
 
 
-def test_a_vendor_may_publish_a_zip_archive(tmp_path: Path) -> None:
+def test_binary_is_extracted_from_a_zip_archive(tmp_path: Path) -> None:
     with zipfile.ZipFile(tmp_path / "demo.zip", "w") as archive:
         archive.writestr("demo", b"demo")
     digest = hashlib.sha256((tmp_path / "demo.zip").read_bytes()).hexdigest()
     (tmp_path / "sums").write_text(f"{digest}  demo.zip\n", encoding="utf-8")
     url = f"file://{tmp_path}"
 
-    def offered(member: str) -> artifact_lock.Artifact:
+    def zip_artifact(member: str) -> artifact_lock.Artifact:
         release = artifact_lock.Release(f"{url}/demo.zip", f"{url}/sums", member)
         return artifact_lock.Artifact("demo", "1.0.0", "1.26.8", ["demo"], "/usr/local/bin", release, None, [])
 
-    program = fetch(tmp_path, offered("{program}"))
-    assert (program.read_bytes(), program.stat().st_mode & 0o777) == (b"demo", 0o755)
+    binary = fetch(tmp_path, zip_artifact("{program}"))
+    assert (binary.read_bytes(), binary.stat().st_mode & 0o777) == (b"demo", 0o755)
     with pytest.raises(Failed, match=r"demo\.zip: other"):
-        artifact_release.fetch(offered("other"), "amd64", tmp_path / "work", tmp_path / "output")
+        artifact_release.fetch(zip_artifact("other"), "amd64", tmp_path / "work", tmp_path / "output")
 
 
 @pytest.mark.parametrize(
-    ("sums", "pinned", "told"),
+    ("checksums", "pinned", "message"),
     [
         (f"{SUM}  demo.tgz", {}, f"sums says {SUM}"),
         ("{sum}  demo.tgz", {"demo.tgz": SUM}, f"the lock file says {SUM}"),
         ("{sum}  other.tgz", {}, "no SHA-256 for demo.tgz"),
     ],
 )
-def test_a_program_is_refused_when_it_is_not_what_it_should_be(
-    tmp_path: Path, sums: str, pinned: dict[str, str], told: str
+def test_binary_with_wrong_or_missing_checksum_is_rejected(
+    tmp_path: Path, checksums: str, pinned: dict[str, str], message: str
 ) -> None:
-    with pytest.raises(Failed, match=told):
-        fetch(tmp_path, artifact(tmp_path, sums, pinned))
+    with pytest.raises(Failed, match=message):
+        fetch(tmp_path, artifact(tmp_path, checksums, pinned))
     assert list((tmp_path / "output").iterdir()) == []
 
 
-def test_what_can_not_be_reached_is_told_with_the_way_out(tmp_path: Path) -> None:
+def test_failed_download_suggests_building_from_source(tmp_path: Path) -> None:
     demo = artifact(tmp_path, "{sum}")
     (tmp_path / "demo.tgz").unlink()
     with pytest.raises(Failed, match=r"demo\.tgz: .*build it \(holdfast mirror --from build\)"):

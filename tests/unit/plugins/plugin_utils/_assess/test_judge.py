@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What a first run would do to a host as it is: the table of cases."""
+"""Assessment of what a first run would do to an existing host, case by case."""
 
 from __future__ import annotations
 
@@ -64,14 +64,14 @@ def listening(program: str, port: int, address: str = "*", protocol: str = "tcp"
     return {"protocol": protocol, "address": address, "port": port, "program": program, "unit": f"{program}.service"}
 
 
-def found(wanted: Wanted = WANTED, **seen: Any) -> list[Row]:
-    """The findings beside those that every host has."""
-    rows = judge(wanted, {**CLEAN, **seen}, 1000, 1001)
+def findings(wanted: Wanted = WANTED, **facts: Any) -> list[Row]:
+    """Return the findings, without the rows that every host gets."""
+    rows = judge(wanted, {**CLEAN, **facts}, 1000, 1001)
     return [row for row in rows if row.effect != "new" and ", kernel " not in row.what]
 
 
-def test_a_fresh_host_gets_its_services() -> None:
-    assert found() == []
+def test_clean_host_reports_only_new_services_and_system_summary() -> None:
+    assert findings() == []
     assert judge(WANTED, CLEAN, 1000, 1001) == [
         Row("new", "Base, Redis"),
         Row("the host", "Debian GNU/Linux 13 (trixie), kernel 6.12.1, 4096 MiB memory, Python 3.13.5"),
@@ -79,7 +79,7 @@ def test_a_fresh_host_gets_its_services() -> None:
 
 
 @pytest.mark.parametrize(
-    ("seen", "effect", "what", "way", "loss"),
+    ("facts", "effect", "description", "remedy", "loss"),
     [
         (
             {"listening": [listening("redis-server", 6379, "127.0.0.1")]},
@@ -228,14 +228,16 @@ def test_a_fresh_host_gets_its_services() -> None:
         ),
     ],
 )
-def test_each_finding(seen: dict[str, Any], effect: str, what: str, way: str, loss: str) -> None:
-    [row] = found(**seen)
-    assert (row.effect, row.what, row.loss) == (effect, what, loss)
-    assert way in row.way
+def test_each_conflict_yields_one_finding_with_a_remedy(
+    facts: dict[str, Any], effect: str, description: str, remedy: str, loss: str
+) -> None:
+    [row] = findings(**facts)
+    assert (row.effect, row.what, row.loss) == (effect, description, loss)
+    assert remedy in row.way
 
 
 @pytest.mark.parametrize(
-    "seen",
+    "facts",
     [
         {"listening": [listening("nginx", 80, "127.0.0.1"), listening("dhclient", 68, protocol="udp")]},
         {"tables": [{**TABLE, "drops": ["forward"], "translates": True}]},
@@ -244,28 +246,28 @@ def test_each_finding(seen: dict[str, Any], effect: str, what: str, way: str, lo
         {"login": {"user": "root", "from": "", "keys": False}, "system": SYSTEM, "time": 1000.0},
     ],
 )
-def test_what_is_in_nobodys_way(seen: dict[str, Any]) -> None:
-    assert found(dataclasses.replace(WANTED, root=True), **seen) == []
+def test_harmless_host_state_yields_no_finding(facts: dict[str, Any]) -> None:
+    assert findings(dataclasses.replace(WANTED, root=True), **facts) == []
 
 
-def test_pods_need_a_way_between_nodes_and_a_name_server() -> None:
+def test_pods_need_forwarding_and_a_non_loopback_resolver() -> None:
     node = dataclasses.replace(WANTED, pods=True, resolves=True)
-    [row] = found(node, tables=[{**TABLE, "drops": ["forward"]}])
+    [row] = findings(node, tables=[{**TABLE, "drops": ["forward"]}])
     assert row.what == "table ip filter drops what is forwarded, and so what pods of different nodes say to each other"
-    [row] = found(node, resolvers=["127.0.0.1", "192.0.2.53"])  # CoreDNS asks any of them
+    [row] = findings(node, resolvers=["127.0.0.1", "192.0.2.53"])  # CoreDNS may query any of the resolvers
     assert row.what == "the name server 127.0.0.1 is the host itself: CoreDNS would ask itself, and end"
-    assert found(dataclasses.replace(node, resolves=False), resolvers=["127.0.0.1"]) == []
+    assert findings(dataclasses.replace(node, resolves=False), resolvers=["127.0.0.1"]) == []
 
 
-def test_a_node_of_another_cluster_has_no_name_to_give_it_up_by() -> None:
+def test_node_of_another_cluster_blocks_without_a_data_loss_override() -> None:
     services = {"redis": "Redis", "kubernetes_node": "Kubernetes nodes"}
     wanted = dataclasses.replace(
         WANTED, titles=services, listeners=[*WANTED.listeners, Listener("kubernetes_node", 10250, "tcp", "kubelet")]
     )
-    place = {"bytes": 9000, "files": 30, "written": 900}
-    rows = found(
+    data_dir = {"bytes": 9000, "files": 30, "written": 900}
+    rows = findings(
         wanted,
-        data={"kubernetes_node": {"/etc/kubernetes": place}, "redis": {"/var/lib/redis": place}},
+        data={"kubernetes_node": {"/etc/kubernetes": data_dir}, "redis": {"/var/lib/redis": data_dir}},
         listening=[listening("kubelet", 10250)],
     )
     assert [(row.what.partition(":")[0], row.loss, row.stops) for row in rows] == [
@@ -274,16 +276,19 @@ def test_a_node_of_another_cluster_has_no_name_to_give_it_up_by() -> None:
     ]
 
 
-def test_a_host_that_has_its_foundation_keeps_it() -> None:
-    later = WANTED.without({"base"})
-    assert (later.titles, len(later.listeners)) == ({"redis": "Redis"}, 2)
-    assert found(later, listening=[listening("nginx", 80)], names={"10.9.0.5": "erp"}, time_daemons=["ntpsec"]) == []
+def test_base_checks_are_skipped_when_base_is_already_deployed() -> None:
+    without_base = WANTED.without({"base"})
+    assert (without_base.titles, len(without_base.listeners)) == ({"redis": "Redis"}, 2)
+    assert (
+        findings(without_base, listening=[listening("nginx", 80)], names={"10.9.0.5": "erp"}, time_daemons=["ntpsec"])
+        == []
+    )
     root = {"user": "root", "from": "198.51.100.1", "keys": False}
-    assert found(later, login=root) == []
+    assert findings(without_base, login=root) == []
 
 
 @pytest.mark.parametrize(
-    ("message", "way"),
+    ("message", "remedy"),
     [
         ("Missing sudo password", "--ask-become-pass"),
         ("/bin/sh: 1: sudo: not found", "install sudo"),
@@ -293,48 +298,48 @@ def test_a_host_that_has_its_foundation_keeps_it() -> None:
         ("Connection timed out", "`ssh HOST`"),
     ],
 )
-def test_a_host_that_can_not_be_looked_at_has_a_way_out(message: str, way: str) -> None:
+def test_connection_error_is_reported_with_a_remedy(message: str, remedy: str) -> None:
     row = unreachable(message)
     assert message in row.what
-    assert way in row.way
+    assert remedy in row.way
 
 
-def test_the_table_says_once_what_is_the_same() -> None:
-    same, one = Row("replaced", "/etc/hosts", "keep a copy"), Row("lost", "data")
-    assert table.lines({"db2": [same], "db1": [one, same], "db3": []}) == [
+def test_table_merges_identical_findings_across_hosts() -> None:
+    shared_row, single_row = Row("replaced", "/etc/hosts", "keep a copy"), Row("lost", "data")
+    assert table.lines({"db2": [shared_row], "db1": [single_row, shared_row], "db3": []}) == [
         "what      where     found, and what to do",
         "lost      db1       data",
         "replaced  db1, db2  /etc/hosts",
         "                    -> keep a copy",
     ]
-    assert table.lines({"db2": [same], "db1": [same]})[1] == "replaced  all hosts  /etc/hosts"
-    many = table.lines({"db5": [], **{f"db{number}": [same] for number in range(1, 5)}})
+    assert table.lines({"db2": [shared_row], "db1": [shared_row]})[1] == "replaced  all hosts  /etc/hosts"
+    many = table.lines({"db5": [], **{f"db{number}": [shared_row] for number in range(1, 5)}})
     assert many[1:3] == ["replaced  4 hosts  /etc/hosts", "                   on db1, db2, db3, db4"]
 
 
 @pytest.mark.parametrize(
     ("port", "ports"), [(80, [80]), ("8000-8002", [8000, 8001, 8002]), ("{ 80, 443 }", [80, 443]), (None, [])]
 )
-def test_ports_as_nftables_reads_them(port: Any, ports: list[int]) -> None:
+def test_ports_are_parsed_in_nftables_syntax(port: Any, ports: list[int]) -> None:
     assert list(_ports({"port": port})) == ports
 
 
-def test_one_peer_of_each_network_is_asked_for() -> None:
+def test_one_peer_per_network_is_selected() -> None:
     site = {"10.0.0.1": "db1", "10.0.0.2": "db2", "10.0.0.3": "db3", "10.0.1.9": "app1", "fd00::5": "six"}
     assert peers(site, "db1") == ["10.0.0.2", "10.0.1.9", "fd00::5"]
 
 
-def test_what_a_run_can_take_over_is_not_lost() -> None:
+def test_adoptable_service_finding_suggests_site_adopt() -> None:
     adopting = dataclasses.replace(WANTED, adopts=frozenset({"redis"}))
-    rows = found(adopting, listening=[listening("redis-server", 6379)], tables=[{**TABLE, "drops": ["input"]}])
+    rows = findings(adopting, listening=[listening("redis-server", 6379)], tables=[{**TABLE, "drops": ["input"]}])
     assert [(row.loss, row.adoptable) for row in rows] == [("db1/redis", True), ("db1/firewall", False)]
     assert rows[0].way.startswith(
         "let the site have its data: site_adopt=db1/redis (holdfast: --adopt db1/redis). Or copy "
     )
 
 
-def test_ours_can_move_only_where_it_is_another_unit() -> None:
-    for unit, moves in {"redis-server.service": False, "other.service": True}.items():
+def test_port_change_is_suggested_only_when_the_units_differ() -> None:
+    for unit, suggested in {"redis-server.service": False, "other.service": True}.items():
         wanted = dataclasses.replace(WANTED, units=frozenset({("redis", unit)}))
-        ways = [row.way for row in found(wanted, listening=[listening("redis-server", 6379)])]
-        assert ["or move ours: ports: {redis: {server: ...}}" in way for way in ways] == [moves]
+        remedies = [row.way for row in findings(wanted, listening=[listening("redis-server", 6379)])]
+        assert ["or move ours: ports: {redis: {server: ...}}" in remedy for remedy in remedies] == [suggested]

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Dashboards that Grafana exported."""
+"""Dashboards exported from Grafana."""
 
 from __future__ import annotations
 
@@ -17,15 +17,17 @@ SHOP = {"uid": "shop", "title": "Shop", "panels": [{"datasource": {"uid": "${DS}
 
 
 def files(*contents: Any) -> dict[str, str]:
-    return exports.files([{"file": f"{n}/shop.json", "content": one} for n, one in enumerate(contents)], "/d", "p1")
+    return exports.files(
+        [{"file": f"{n}/shop.json", "content": content} for n, content in enumerate(contents)], "/d", "p1"
+    )
 
 
-def test_inputs_are_resolved() -> None:
+def test_export_inputs_are_resolved() -> None:
     inputs = [{"name": "DS", "pluginId": "prometheus"}, {"name": "VAR", "value": 'a "b"'}, {"name": "UNUSED"}]
-    made = files({"meta": {}, "dashboard": SHOP | {"id": 7, "__inputs": inputs}}, {"title": "Till", "rows": []})
-    assert list(made) == ["/d/shop.json", "/d/shop-2.json"]
+    rendered = files({"meta": {}, "dashboard": SHOP | {"id": 7, "__inputs": inputs}}, {"title": "Till", "rows": []})
+    assert list(rendered) == ["/d/shop.json", "/d/shop-2.json"]
     panels = [{"datasource": {"uid": "p1"}, "title": 'a "b" ${zone}'}]
-    assert json.loads(made["/d/shop.json"]) == SHOP | {"panels": panels}
+    assert json.loads(rendered["/d/shop.json"]) == SHOP | {"panels": panels}
 
 
 @pytest.mark.parametrize(
@@ -38,6 +40,6 @@ def test_inputs_are_resolved() -> None:
         ([SHOP | {"__inputs": [{"name": "DS", "pluginId": "loki"}]}], r"__inputs\[0\] .* has no value"),
     ],
 )
-def test_refusals(contents: list[Any], message: str) -> None:
+def test_invalid_or_duplicate_exports_are_rejected(contents: list[Any], message: str) -> None:
     with pytest.raises(InvalidError, match=message):
         files(*contents)

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Panels as services bring them."""
+"""Dashboard panels that services define."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ PANEL = {"title": "Orders", "shows": "What is sold.", "unit": "rate", "query": "
 
 
 def services(root: Path, **documents: Any) -> catalogue.Catalogue:
-    """Services that bring these panels; None for one without any."""
+    """Return a catalog of services with these dashboards; None means that the service has no dashboard."""
     for name, document in documents.items():
         meta = root / name / "meta"
         meta.mkdir(parents=True)
@@ -30,22 +30,25 @@ def services(root: Path, **documents: Any) -> catalogue.Catalogue:
     return catalogue.load([root])
 
 
-def test_the_site_has_what_services_mark(tmp_path: Path) -> None:
+def test_site_dashboard_collects_panels_marked_for_the_site(tmp_path: Path) -> None:
     shop = {"title": "The shop", "panels": [PANEL, PANEL | {"title": "Carts", "site": True}]}
     watch = {"title": "Watch", "panels": [PANEL | {"title": "Alerts", "site": True}]}
-    known = services(tmp_path, shop=shop, cellar=None, watch=watch)
-    found = panels.dashboards(known.placed(["shop", "cellar", "watch"]))
-    assert [(one["name"], one["title"], [panel["title"] for panel in one["panels"]]) for one in found] == [
+    catalog = services(tmp_path, shop=shop, cellar=None, watch=watch)
+    dashboards = panels.dashboards(catalog.placed(["shop", "cellar", "watch"]))
+    assert [
+        (dashboard["name"], dashboard["title"], [panel["title"] for panel in dashboard["panels"]])
+        for dashboard in dashboards
+    ] == [
         ("site", "Site", ["Alerts", "The shop: Carts"]),
         ("shop", "The shop", ["Orders", "Carts"]),
         ("watch", "Watch", ["Alerts"]),
     ]
-    assert found[1]["panels"][0] == PANEL
-    assert panels.dashboards(known.placed(["cellar"])) == []
+    assert dashboards[1]["panels"][0] == PANEL
+    assert panels.dashboards(catalog.placed(["cellar"])) == []
 
 
 @pytest.mark.parametrize(
-    ("panel", "said"),
+    ("panel", "message"),
     [
         (
             PANEL | {"unit": "second"},
@@ -55,15 +58,17 @@ def test_the_site_has_what_services_mark(tmp_path: Path) -> None:
         ({"title": "x"}, "panels[0].query: missing; give an expression of Prometheus"),
     ],
 )
-def test_a_wrong_panel_is_told(tmp_path: Path, panel: dict[str, Any], said: str) -> None:
-    known = services(tmp_path, shop={"title": "Shop", "panels": [panel]})
+def test_invalid_panel_is_reported_with_file_and_key(tmp_path: Path, panel: dict[str, Any], message: str) -> None:
+    catalog = services(tmp_path, shop={"title": "Shop", "panels": [panel]})
     with pytest.raises(InvalidError) as error:
-        panels.dashboards(known.placed(["shop"]))
-    assert f"{tmp_path}/shop/meta/dashboard.yml: {said}" in str(error.value)
+        panels.dashboards(catalog.placed(["shop"]))
+    assert f"{tmp_path}/shop/meta/dashboard.yml: {message}" in str(error.value)
 
 
-def test_panels_let_the_reader_choose_zones() -> None:
-    """But for the figures of copies, which are a service's, in whichever zone they lie."""
-    shown = [panel for one in panels.dashboards(catalogue.load().services.values()) for panel in one["panels"]]
-    fixed = {panel["title"] for panel in shown if f'zone=~"{panels.ZONE}"' not in panel["query"]}
-    assert fixed == {"Age of the newest copy", "Backups: Age of the newest copy"}
+def test_panels_filter_by_zone_except_backup_age() -> None:
+    """Backup metrics are the exception: backups belong to a service, whichever zone stores them."""
+    shown = [
+        panel for dashboard in panels.dashboards(catalogue.load().services.values()) for panel in dashboard["panels"]
+    ]
+    unfiltered = {panel["title"] for panel in shown if f'zone=~"{panels.ZONE}"' not in panel["query"]}
+    assert unfiltered == {"Age of the newest copy", "Backups: Age of the newest copy"}

@@ -10,11 +10,11 @@ import pytest
 from ansible_collections.holdfast.platform.plugins.filter.alertmanager_problems import alertmanager_problems
 
 
-def test_receivers_and_time_intervals() -> None:
+def test_undefined_receivers_and_time_intervals_are_reported() -> None:
     nested = {"receiver": "oncal", "mute_time_intervals": ["weekend"], "active_time_intervals": ["office-hours"]}
     routes = [{"receiver": "nobody", "routes": [nested]}]
-    found = alertmanager_problems([{"name": "oncall"}], [*routes], [{"name": "weekend"}], "pulse")
-    assert [text.partition(";")[0].removeprefix("inventory: ") for text in found] == [
+    problems = alertmanager_problems([{"name": "oncall"}], [*routes], [{"name": "weekend"}], "pulse")
+    assert [text.partition(";")[0].removeprefix("inventory: ") for text in problems] == [
         'alertmanager_heartbeat ("pulse"): not defined in alertmanager_receivers',
         'alertmanager_routes[0].routes[0].receiver ("oncal"): not defined in alertmanager_receivers',
         'alertmanager_routes[0].routes[0].active_time_intervals ("office-hours"): '
@@ -23,7 +23,7 @@ def test_receivers_and_time_intervals() -> None:
 
 
 @pytest.mark.parametrize(
-    ("text", "templates", "good"),
+    ("text", "templates", "valid"),
     [
         ('{{ template "shop.text" . }}', [], False),
         ('{{- template "shop.text" . }}', ['{{ define "shop.title" }}'], False),
@@ -33,7 +33,7 @@ def test_receivers_and_time_intervals() -> None:
         ('{{ template "slack.default.title" . }} {{ template "__subject" . }}', [], True),
     ],
 )
-def test_templates(text: str, templates: list[str] | None, good: bool) -> None:
-    found = alertmanager_problems([{"name": "chat", "slack_configs": [{"text": text}]}], [], [], "", templates)
+def test_only_undefined_templates_are_reported(text: str, templates: list[str] | None, valid: bool) -> None:
+    problems = alertmanager_problems([{"name": "chat", "slack_configs": [{"text": text}]}], [], [], "", templates)
     expected = 'inventory: alertmanager_receivers[0].slack_configs[0].text ("shop.text")'
-    assert [one.partition(": not defined")[0] for one in found] == ([] if good else [expected])
+    assert [problem.partition(": not defined")[0] for problem in problems] == ([] if valid else [expected])

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Values reach grafana.ini as they were meant, or are refused by name."""
+"""Values are written to grafana.ini with their meaning intact, or rejected with the name of the setting."""
 
 from __future__ import annotations
 
@@ -29,7 +29,7 @@ from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems i
         (None, ""),
     ],
 )
-def test_values(value: Any, written: str) -> None:
+def test_values_are_quoted_and_formatted_for_grafana_ini(value: Any, written: str) -> None:
     assert grafana_ini.text({}, {"smtp": {"x": value}}) == f"\n[smtp]\nx = {written}"
 
 
@@ -48,7 +48,7 @@ def test_global_settings_come_first_and_an_empty_section_keeps_its_defaults() ->
         ({"smtp.password": "plum"}, "smtp.password: not a section"),
     ],
 )
-def test_refusals_show_no_value(settings: dict[str, Any], message: str) -> None:
+def test_invalid_setting_is_rejected_without_showing_its_value(settings: dict[str, Any], message: str) -> None:
     with pytest.raises(InvalidError, match=re.escape(f"grafana_settings.{message}")) as error:
         grafana_ini.text({}, settings)
     assert "plum" not in str(error.value)

@@ -26,30 +26,30 @@ def files(directory: Path, texts: dict[str, str]) -> dict[str, str]:
     return rules.files([{"file": str(directory / name), "content": text} for name, text in texts.items()], "/r")
 
 
-def test_each_source_gets_a_file_and_plain_ones_are_unchanged(tmp_path: Path) -> None:
+def test_each_rule_source_gets_a_file_and_plain_rules_are_unchanged(tmp_path: Path) -> None:
     objects = f"{OBJECT}\n---\n{{kind: List, items: [{OBJECT}]}}"
-    made = files(tmp_path, {"a b.yml": PLAIN, "a*b.yaml": objects, "empty.yml": "groups:"})
-    assert made.pop("/r/a_b.yml") == PLAIN
-    assert list(made) == ["/r/a_b-2.yml", "/r/a_b-3.yml"]
-    assert all(yaml.safe_load(text) == {"groups": [{"name": "shop", "rules": []}]} for text in made.values())
+    rendered = files(tmp_path, {"a b.yml": PLAIN, "a*b.yaml": objects, "empty.yml": "groups:"})
+    assert rendered.pop("/r/a_b.yml") == PLAIN
+    assert list(rendered) == ["/r/a_b-2.yml", "/r/a_b-3.yml"]
+    assert all(yaml.safe_load(text) == {"groups": [{"name": "shop", "rules": []}]} for text in rendered.values())
 
 
 @pytest.mark.parametrize("text", ["- name: shop", "rules: []", "kind: ConfigMap", "groups: shop", "groups: [{}]", "1"])
-def test_other_files_are_refused_by_name(tmp_path: Path, text: str) -> None:
+def test_invalid_rule_file_is_rejected_by_name(tmp_path: Path, text: str) -> None:
     with pytest.raises(InvalidError, match=r"shop\.yml: groups: "):
         files(tmp_path, {"shop.yml": text})
 
 
 @pytest.mark.parametrize("url", ["https://wiki.example.com/alerts", ""])
-def test_all_runbook_links_of_the_collection_move(url: str) -> None:
-    own = {"name": "own", "rules": [{"alert": "A", "annotations": {"runbook_url": "https://example.net/#a"}}]}
-    *ours, other = rules.relinked([*metrics.rules(catalogue.load().services.values()), own], url)
-    assert other == own
-    for rule in (rule for group in ours for rule in group["rules"] if "alert" in rule):
+def test_only_built_in_runbook_links_follow_the_base_url(url: str) -> None:
+    custom = {"name": "own", "rules": [{"alert": "A", "annotations": {"runbook_url": "https://example.net/#a"}}]}
+    *built_in, other = rules.relinked([*metrics.rules(catalogue.load().services.values()), custom], url)
+    assert other == custom
+    for rule in (rule for group in built_in for rule in group["rules"] if "alert" in rule):
         assert rule["annotations"].get("runbook_url") == (f"{url}#{rule['alert'].lower()}" if url else None)
 
 
-def test_virtual_ips() -> None:
+def test_each_virtual_ip_gets_a_rule_with_address_and_host_labels() -> None:
     assert rules.virtual_ips({"a1": ""}, {"a1": {}}) == []
     [group] = rules.virtual_ips({"a1": "10.0.0.10/24"}, {"b1": {"edge": {"address": "10.0.0.20/24"}}})
     labels = [rule["labels"] for rule in group["rules"]]
@@ -71,6 +71,6 @@ def test_virtual_ips() -> None:
         ("alertmanager_group_wait", "0s", ""),
     ],
 )
-def test_sizes_and_durations(variable: str, value: Any, reason: str) -> None:
+def test_retention_and_interval_settings_are_validated(variable: str, value: Any, reason: str) -> None:
     problems = list(inputs.arrange({variable: value}, "all.yml"))
     assert [reason in problem.reason for problem in problems] == ([True] if reason else [])

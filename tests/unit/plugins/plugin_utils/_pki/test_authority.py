@@ -45,7 +45,7 @@ def make_authority(site: str) -> Authority:
     return Authority(make_intermediate(site, root, NOW), (root.certificate,))
 
 
-OURS, OTHER = make_authority("lab"), make_authority("other")
+SITE_CA, OTHER_CA = make_authority("lab"), make_authority("other")
 
 
 @cache
@@ -55,7 +55,7 @@ def key(number: int = 0) -> ec.EllipticCurvePrivateKey:
 
 def request(number: int = 0) -> str:
     builder = x509.CertificateSigningRequestBuilder().subject_name(x509.Name([]))
-    # What a host asks for beside its key has to be ignored.
+    # The CA must ignore everything in a CSR except the public key.
     builder = builder.add_extension(x509.SubjectAlternativeName([x509.DNSName("bank.example.org")]), critical=False)
     return builder.sign(key(number), hashes.SHA256()).public_bytes(Encoding.PEM).decode()
 
@@ -64,8 +64,8 @@ def public(number: int = 0) -> str:
     return key(number).public_key().public_bytes(Encoding.PEM, PublicFormat.SubjectPublicKeyInfo).decode()
 
 
-def issued(at: datetime = NOW, number: int = 0, by: Authority = OURS, **changed: Any) -> str:
-    return sign(request(number), by, Wanted(**{**vars(WANTED), **changed}), at)
+def issued(at: datetime = NOW, number: int = 0, by: Authority = SITE_CA, **overrides: Any) -> str:
+    return sign(request(number), by, Wanted(**{**vars(WANTED), **overrides}), at)
 
 
 def leaf_only() -> str:
@@ -83,16 +83,16 @@ TWO_THIRDS = NOW + 60 * DAY
         (issued(), TWO_THIRDS - timedelta(seconds=1), None),
         (issued(names=tuple(reversed(NAMES))), NOW, None),
         (issued(usage=("client", "server")), NOW, None),
-        (issued(lifetime=30 * DAY), NOW, None),  # a longer life comes with the next renewal
+        (issued(lifetime=30 * DAY), NOW, None),  # a longer lifetime takes effect at the next renewal
         (None, NOW, "missing"),
         ("", NOW, "unreadable"),
         (issued()[:200], NOW, "unreadable"),
         (issued().replace("M", "\ufffd"), NOW, "unreadable"),
-        (OURS.intermediate.certificate, NOW, "unreadable"),  # a certificate, but not of a host
+        (SITE_CA.intermediate.certificate, NOW, "unreadable"),  # a certificate, but not a host certificate
         (issued(number=1), NOW, "made for another key"),
-        (issued(by=OTHER), NOW, "issued by another CA"),
+        (issued(by=OTHER_CA), NOW, "issued by another CA"),
         (leaf_only(), NOW, "issued by another CA"),
-        (leaf_only() + OTHER.intermediate.certificate, NOW, "issued by another CA"),
+        (leaf_only() + OTHER_CA.intermediate.certificate, NOW, "issued by another CA"),
         (issued(NOW + DAY), NOW, "not valid yet"),
         (issued(), TWO_THIRDS, "two thirds of its life are over"),
         (issued(), NOW + 89 * DAY, "two thirds of its life are over"),
@@ -104,11 +104,11 @@ TWO_THIRDS = NOW + 60 * DAY
         (issued(lifetime=91 * DAY), NOW, "lives longer than wanted"),
     ],
 )
-def test_needs_issue(chain: str | None, now: datetime, reason: str | None) -> None:
-    assert needs_issue(chain, public(), OURS, WANTED, now) == reason
+def test_needs_issue_returns_the_reason_for_reissuing(chain: str | None, now: datetime, reason: str | None) -> None:
+    assert needs_issue(chain, public(), SITE_CA, WANTED, now) == reason
 
 
-def test_an_issued_certificate_is_what_was_wanted() -> None:
+def test_issued_certificate_has_the_expected_fields_and_extensions() -> None:
     chain = x509.load_pem_x509_certificates(issued().encode())
     leaf, intermediate = chain
     extensions = leaf.extensions
@@ -128,128 +128,130 @@ def test_an_issued_certificate_is_what_was_wanted() -> None:
     assert not usage.value.key_cert_sign
 
 
-def test_serials_differ() -> None:
+def test_serial_numbers_are_unique() -> None:
     assert len({facts(issued())["serial"] for _ in range(20)}) == 20
 
 
-def test_a_certificate_without_a_name_that_fits_has_no_subject_and_critical_names() -> None:
+def test_overlong_name_gives_an_empty_subject_and_critical_san() -> None:
     long = "a" * 60 + ".lab.internal"
     leaf = x509.load_pem_x509_certificates(issued(names=(long, "10.0.0.1")).encode())[0]
     assert leaf.subject.rfc4514_string() == ""
     assert leaf.extensions.get_extension_for_class(x509.SubjectAlternativeName).critical  # RFC 5280, section 4.2.1.6
 
 
-def test_a_leaf_ends_with_the_intermediate() -> None:
-    end = x509.load_pem_x509_certificate(OURS.intermediate.certificate.encode()).not_valid_after_utc
-    leaf = x509.load_pem_x509_certificates(issued(end - 10 * DAY).encode())[0]
-    assert leaf.not_valid_after_utc == end
+def test_leaf_expires_no_later_than_the_intermediate() -> None:
+    expiry = x509.load_pem_x509_certificate(SITE_CA.intermediate.certificate.encode()).not_valid_after_utc
+    leaf = x509.load_pem_x509_certificates(issued(expiry - 10 * DAY).encode())[0]
+    assert leaf.not_valid_after_utc == expiry
 
 
-def test_a_request_that_its_key_did_not_sign_is_refused() -> None:
+def test_forged_or_unreadable_csr_is_rejected() -> None:
     body = x509.load_pem_x509_csr(request().encode()).public_bytes(Encoding.DER)
     own, other = (
         key(number).public_key().public_bytes(Encoding.X962, PublicFormat.UncompressedPoint) for number in (0, 1)
     )
     forged = x509.load_der_x509_csr(body.replace(own, other)).public_bytes(Encoding.PEM).decode()
     with pytest.raises(PkiError, match="not signed by its own key"):
-        sign(forged, OURS, WANTED, NOW)
+        sign(forged, SITE_CA, WANTED, NOW)
     for text in ("", "nothing", request()[:100]):
         with pytest.raises(PkiError, match="request can't be read"):
-            sign(text, OURS, WANTED, NOW)
+            sign(text, SITE_CA, WANTED, NOW)
         with pytest.raises(PkiError, match="request can't be read"):
             request_public_key(text)
 
 
-def test_openssl_accepts_the_chain(tmp_path: Path) -> None:
-    (tmp_path / "ca.crt").write_text(OURS.bundle)
+def test_openssl_accepts_the_chain_and_enforces_path_length(tmp_path: Path) -> None:
+    (tmp_path / "ca.crt").write_text(SITE_CA.bundle)
     (tmp_path / "leaf.crt").write_text(issued())
     at = str(int(NOW.timestamp()))
     common: list[str | Path] = ["openssl", "verify", "-x509_strict", "-attime", at, "-CAfile", tmp_path / "ca.crt"]
     leaf = tmp_path / "leaf.crt"
     for purpose in ("sslserver", "sslclient"):
-        done = subprocess.run(
+        process = subprocess.run(
             [*common, "-purpose", purpose, "-verify_hostname", "data-a1", "-untrusted", leaf, leaf],
             capture_output=True,
             text=True,
             check=False,
         )
-        assert done.returncode == 0, done.stderr
-    # Path length: an intermediate can't make another CA.
-    rogue = make_intermediate("rogue", OURS.intermediate, NOW)
-    below = Authority(rogue, OURS.roots)
-    (tmp_path / "rogue.crt").write_text(sign(request(), below, WANTED, NOW))
-    (tmp_path / "all.crt").write_text((tmp_path / "rogue.crt").read_text() + OURS.intermediate.certificate)
-    done = subprocess.run(
+        assert process.returncode == 0, process.stderr
+    # Path length: the intermediate can't issue another CA.
+    rogue = make_intermediate("rogue", SITE_CA.intermediate, NOW)
+    rogue_ca = Authority(rogue, SITE_CA.roots)
+    (tmp_path / "rogue.crt").write_text(sign(request(), rogue_ca, WANTED, NOW))
+    (tmp_path / "all.crt").write_text((tmp_path / "rogue.crt").read_text() + SITE_CA.intermediate.certificate)
+    process = subprocess.run(
         [*common, "-untrusted", tmp_path / "all.crt", tmp_path / "rogue.crt"],
         capture_output=True,
         text=True,
         check=False,
     )
-    assert done.returncode != 0
-    assert "path length constraint exceeded" in done.stderr
+    assert process.returncode != 0
+    assert "path length constraint exceeded" in process.stderr
 
 
-def test_the_authority() -> None:
-    root = x509.load_pem_x509_certificate(OURS.roots[0].encode())
+def test_generated_ca_has_the_expected_subjects_expiry_and_path_lengths() -> None:
+    root = x509.load_pem_x509_certificate(SITE_CA.roots[0].encode())
     assert root.subject.rfc4514_string() == "CN=lab root CA"
     assert root.not_valid_after_utc == NOW + timedelta(days=3650)
     assert root.extensions.get_extension_for_class(x509.BasicConstraints).value.path_length == 1
     assert isinstance(root.public_key(), ec.EllipticCurvePublicKey)
-    intermediate = x509.load_pem_x509_certificate(OURS.intermediate.certificate.encode())
+    intermediate = x509.load_pem_x509_certificate(SITE_CA.intermediate.certificate.encode())
     assert intermediate.subject.rfc4514_string() == "CN=lab intermediate CA"
     assert intermediate.not_valid_after_utc == NOW + timedelta(days=1825)
     assert intermediate.extensions.get_extension_for_class(x509.BasicConstraints).value.path_length == 0
-    check_authority(OURS, NOW)
+    check_authority(SITE_CA, NOW)
 
 
-def test_an_intermediate_ends_with_its_root() -> None:
+def test_intermediate_expires_no_later_than_its_root() -> None:
     root = make_root("lab", NOW)
     late = make_intermediate("lab", root, NOW + timedelta(days=3000))
     assert x509.load_pem_x509_certificate(late.certificate.encode()).not_valid_after_utc == NOW + timedelta(days=3650)
 
 
 @pytest.mark.parametrize(
-    ("authority", "now", "said"),
+    ("authority", "now", "message"),
     [
-        (Authority(OURS.intermediate, OTHER.roots), NOW, "intermediate_certificate: is not signed by pki/root"),
+        (Authority(SITE_CA.intermediate, OTHER_CA.roots), NOW, "intermediate_certificate: is not signed by pki/root"),
         (
-            Authority(Pair(OURS.intermediate.certificate, OTHER.intermediate.key), OURS.roots),
+            Authority(Pair(SITE_CA.intermediate.certificate, OTHER_CA.intermediate.key), SITE_CA.roots),
             NOW,
             "does not belong to",
         ),
         (
-            Authority(Pair("x", OURS.intermediate.key), OURS.roots),
+            Authority(Pair("x", SITE_CA.intermediate.key), SITE_CA.roots),
             NOW,
             "intermediate_certificate: can't be read",
         ),
         (
-            Authority(Pair(OURS.intermediate.certificate, "x"), OURS.roots),
+            Authority(Pair(SITE_CA.intermediate.certificate, "x"), SITE_CA.roots),
             NOW,
             "intermediate_key: can't be read",
         ),
-        (Authority(OURS.intermediate, ("x",)), NOW, "root_certificate: can't be read"),
+        (Authority(SITE_CA.intermediate, ("x",)), NOW, "root_certificate: can't be read"),
         (
-            OURS,
+            SITE_CA,
             NOW + timedelta(days=1826),
             "intermediate_certificate: is valid from 2026-11-21 to 2031-11-20",
         ),
-        (OURS, NOW - timedelta(days=1), "root_certificate: is valid from"),
+        (SITE_CA, NOW - timedelta(days=1), "root_certificate: is valid from"),
     ],
 )
-def test_an_authority_that_cant_sign(authority: Authority, now: datetime, said: str) -> None:
+def test_unusable_ca_is_rejected_without_showing_its_key(authority: Authority, now: datetime, message: str) -> None:
     with pytest.raises(PkiError) as error:
         check_authority(authority, now)
-    assert said in str(error.value)
+    assert message in str(error.value)
     assert "PRIVATE" not in str(error.value)
 
 
-def brought(intermediate: list[x509.ExtensionType], path_length: int | None = None, host: bool = False) -> Authority:
-    """A CA as somebody brings it: a root of a path length, and an intermediate with these extensions."""
+def external_ca(
+    intermediate: list[x509.ExtensionType], path_length: int | None = None, host: bool = False
+) -> Authority:
+    """Return a user-supplied CA: a root with this path length, and an intermediate with these extensions."""
     keys = [ec.generate_private_key(ec.SECP256R1()) for _ in range(2)]
     names = [x509.Name([x509.NameAttribute(x509.NameOID.COMMON_NAME, name)]) for name in ("Root", "Issuing")]
     signing = x509.KeyUsage(False, False, False, False, False, True, True, False, False)
     pems = []
-    for number, more in enumerate(([], intermediate)):
+    for number, extra_extensions in enumerate(([], intermediate)):
         constraints = x509.BasicConstraints(
             *((False, None) if number and host else (True, None if number else path_length))
         )
@@ -265,16 +267,16 @@ def brought(intermediate: list[x509.ExtensionType], path_length: int | None = No
             .add_extension(x509.SubjectKeyIdentifier.from_public_key(keys[number].public_key()), critical=False)
             .add_extension(x509.AuthorityKeyIdentifier.from_issuer_public_key(keys[0].public_key()), critical=False)
         )
-        if not any(isinstance(extension, x509.KeyUsage) for extension in more):
+        if not any(isinstance(extension, x509.KeyUsage) for extension in extra_extensions):
             builder = builder.add_extension(signing, critical=True)
-        for extension in more:
+        for extension in extra_extensions:
             builder = builder.add_extension(extension, critical=not isinstance(extension, x509.ExtendedKeyUsage))
         pems.append(builder.sign(keys[0], hashes.SHA256()).public_bytes(Encoding.PEM).decode())
     key = keys[1].private_bytes(Encoding.PEM, PrivateFormat.PKCS8, NoEncryption()).decode()
     return Authority(Pair(pems[1], key), (pems[0],))
 
 
-def limited(*names: x509.GeneralName) -> x509.NameConstraints:
+def name_constraints(*names: x509.GeneralName) -> x509.NameConstraints:
     return x509.NameConstraints(permitted_subtrees=list(names), excluded_subtrees=None)
 
 
@@ -283,51 +285,56 @@ SERVERS, CLIENTS = ExtendedKeyUsageOID.SERVER_AUTH, ExtendedKeyUsageOID.CLIENT_A
 
 
 @pytest.mark.parametrize(
-    ("authority", "said"),
+    ("authority", "message"),
     [
-        (brought([]), ""),
-        (brought([], 1), ""),
-        (brought([x509.ExtendedKeyUsage([SERVERS, CLIENTS])]), ""),
-        (brought([limited(x509.DNSName("localhost"), x509.DNSName("lab.internal"), x509.DNSName("data-a1"))]), ""),
-        (brought([limited(x509.DNSName("example.org"))]), "permitted subtree violation"),
-        (brought([limited(x509.IPAddress(ip_network("10.0.0.0/8")))]), "permitted subtree violation"),
-        (brought([], 0), "path length constraint exceeded"),
-        (brought([SIGNATURES]), "invalid CA certificate"),
-        (brought([], host=True), "invalid CA certificate"),
-        (brought([x509.ExtendedKeyUsage([SERVERS])]), "unsuitable certificate purpose"),
-        (brought([x509.ExtendedKeyUsage([CLIENTS])]), "unsuitable certificate purpose"),
+        (external_ca([]), ""),
+        (external_ca([], 1), ""),
+        (external_ca([x509.ExtendedKeyUsage([SERVERS, CLIENTS])]), ""),
+        (
+            external_ca(
+                [name_constraints(x509.DNSName("localhost"), x509.DNSName("lab.internal"), x509.DNSName("data-a1"))]
+            ),
+            "",
+        ),
+        (external_ca([name_constraints(x509.DNSName("example.org"))]), "permitted subtree violation"),
+        (external_ca([name_constraints(x509.IPAddress(ip_network("10.0.0.0/8")))]), "permitted subtree violation"),
+        (external_ca([], 0), "path length constraint exceeded"),
+        (external_ca([SIGNATURES]), "invalid CA certificate"),
+        (external_ca([], host=True), "invalid CA certificate"),
+        (external_ca([x509.ExtendedKeyUsage([SERVERS])]), "unsuitable certificate purpose"),
+        (external_ca([x509.ExtendedKeyUsage([CLIENTS])]), "unsuitable certificate purpose"),
     ],
 )
-def test_a_ca_whose_certificates_are_refused(authority: Authority, said: str) -> None:
-    if not said:
+def test_external_ca_is_rejected_if_its_leaves_would_not_verify(authority: Authority, message: str) -> None:
+    if not message:
         check_authority(authority, NOW, NAMES)
         return
     with pytest.raises(PkiError) as error:
         check_authority(authority, NOW)
     assert "pki/intermediate_certificate: what it signs for localhost, 127.0.0.1 is refused" in str(error.value)
-    assert said in str(error.value)
+    assert message in str(error.value)
 
 
-def test_a_ca_that_is_limited_to_other_hosts() -> None:
-    authority = brought([limited(x509.DNSName("localhost"), x509.DNSName("example.org"))])
+def test_ca_with_name_constraints_for_other_hosts_is_rejected() -> None:
+    authority = external_ca([name_constraints(x509.DNSName("localhost"), x509.DNSName("example.org"))])
     check_authority(authority, NOW)
     with pytest.raises(PkiError, match=r"for data-a1\.lab\.internal, .* permitted subtree violation"):
         check_authority(authority, NOW, NAMES)
 
 
-def test_due() -> None:
-    pem = OURS.intermediate.certificate
+def test_certificate_is_due_after_two_thirds_of_its_lifetime() -> None:
+    pem = SITE_CA.intermediate.certificate
     assert not certificate_due(pem, NOW + timedelta(days=1216))
     assert certificate_due(pem, NOW + timedelta(days=1217))
 
 
-def test_a_bundle_of_two_roots() -> None:
-    both = Authority(OURS.intermediate, (OURS.roots[0].rstrip("\n"), *OTHER.roots))
+def test_trust_bundle_holds_both_roots() -> None:
+    both = Authority(SITE_CA.intermediate, (SITE_CA.roots[0].rstrip("\n"), *OTHER_CA.roots))
     assert len(x509.load_pem_x509_certificates(both.bundle.encode())) == 2
 
 
-def test_repr_holds_no_key() -> None:
-    assert "PRIVATE" not in repr(OURS)
+def test_ca_repr_hides_the_private_key() -> None:
+    assert "PRIVATE" not in repr(SITE_CA)
 
 
 @pytest.mark.parametrize(
@@ -343,8 +350,8 @@ def test_repr_holds_no_key() -> None:
         (("10.0.1.11", "example.org", "10.0.1.11"), ("10.0.1.11",)),
     ],
 )
-def test_host_names(arguments: tuple[Any, ...], names: tuple[str, ...]) -> None:
-    made = host_names(*arguments)
-    assert set(made) == {*names, "localhost", "127.0.0.1"}
-    assert made[: len(names)] == names
-    assert len(made) == len(set(made))
+def test_host_names_are_normalized_ordered_and_unique(arguments: tuple[Any, ...], names: tuple[str, ...]) -> None:
+    result = host_names(*arguments)
+    assert set(result) == {*names, "localhost", "127.0.0.1"}
+    assert result[: len(names)] == names
+    assert len(result) == len(set(result))

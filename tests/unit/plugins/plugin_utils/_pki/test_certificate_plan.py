@@ -15,23 +15,23 @@ HOST = {"hostname": "data-a1", "domain": "lab.internal", "addresses": ["10.77.1.
 LOCAL = ("localhost", "127.0.0.1")
 
 
-def plan(declared: dict[str, Any], **changed: Any) -> Plan:
-    return read_plan(declared, **{**HOST, **changed})
+def plan(declared: dict[str, Any], **overrides: Any) -> Plan:
+    return read_plan(declared, **{**HOST, **overrides})
 
 
-def test_a_full_entry() -> None:
-    made = plan({"sql": {"owner": "postgres", "group": "ssl", "usage": ["server"], "names": ["postgresql"]}})
-    assert made.slots == {"sql": {"owner": "postgres", "group": "ssl"}}
-    wanted = made.wanted["sql"]
+def test_full_declaration_sets_owner_names_usage_and_lifetime() -> None:
+    result = plan({"sql": {"owner": "postgres", "group": "ssl", "usage": ["server"], "names": ["postgresql"]}})
+    assert result.slots == {"sql": {"owner": "postgres", "group": "ssl"}}
+    wanted = result.wanted["sql"]
     assert wanted.names == ("data-a1.lab.internal", "data-a1", "postgresql.lab.internal", "10.77.1.11", *LOCAL)
     assert wanted.usage == ("server",)
     assert wanted.lifetime == timedelta(days=90)
 
 
-def test_defaults() -> None:
-    made = plan({"a": {}, "b-c": {"owner": "etcd"}})
-    assert made.slots == {"a": {"owner": "root", "group": "root"}, "b-c": {"owner": "etcd", "group": "etcd"}}
-    assert made.wanted["a"].usage == ("server", "client")
+def test_owner_group_and_usage_have_defaults() -> None:
+    result = plan({"a": {}, "b-c": {"owner": "etcd"}})
+    assert result.slots == {"a": {"owner": "root", "group": "root"}, "b-c": {"owner": "etcd", "group": "etcd"}}
+    assert result.wanted["a"].usage == ("server", "client")
 
 
 @pytest.mark.parametrize(
@@ -44,13 +44,13 @@ def test_defaults() -> None:
         (["fd00::1"], "fd00::1"),
     ],
 )
-def test_the_address(addresses: list[str | None], address: str | None) -> None:
+def test_first_ip_address_among_the_candidates_becomes_a_san(addresses: list[str | None], address: str | None) -> None:
     names = plan({"a": {}}, addresses=addresses).wanted["a"].names
     assert names == ("data-a1.lab.internal", "data-a1", *([address] if address else []), *LOCAL)
 
 
 @pytest.mark.parametrize(
-    ("declared", "changed", "said"),
+    ("declared", "overrides", "message"),
     [
         ({}, {}, "certificates: none are declared"),
         ({"ca": {}}, {}, "certificates.ca: use lower-case letters, digits, _ and - for the name, and not 'ca'"),
@@ -64,7 +64,9 @@ def test_the_address(addresses: list[str | None], address: str | None) -> None:
         ({"a": {}}, {"lifetime": "quarter"}, "lifetime: 'quarter' is not a span of time"),
     ],
 )
-def test_errors(declared: dict[str, Any], changed: dict[str, Any], said: str) -> None:
+def test_invalid_certificate_declaration_is_rejected(
+    declared: dict[str, Any], overrides: dict[str, Any], message: str
+) -> None:
     with pytest.raises(PkiError) as error:
-        plan(declared, **changed)
-    assert str(error.value).startswith(said)
+        plan(declared, **overrides)
+    assert str(error.value).startswith(message)

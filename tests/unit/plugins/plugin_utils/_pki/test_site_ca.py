@@ -42,17 +42,17 @@ NOW = datetime(2026, 11, 21, 9, 0, tzinfo=UTC)
 ALL = ["intermediate_certificate", "intermediate_key", "root_certificate", "root_key"]
 
 
-def made() -> dict[str, Secret]:
-    held: dict[str, Secret] = {}
-    assert fill_authority(held, "lab", NOW) == ALL
-    return held
+def generated() -> dict[str, Secret]:
+    secrets: dict[str, Secret] = {}
+    assert fill_authority(secrets, "lab", NOW) == ALL
+    return secrets
 
 
-COMPLETE = made()
+COMPLETE = generated()
 
 
 @pytest.mark.parametrize(
-    ("gone", "remade"),
+    ("missing", "regenerated"),
     [
         (set(), []),
         ({"root_key"}, []),  # offline
@@ -62,51 +62,51 @@ COMPLETE = made()
         ({"intermediate_certificate", "intermediate_key"}, ALL[:2]),
     ],
 )
-def test_fill_authority(gone: set[str], remade: list[str]) -> None:
-    held = {name: secret for name, secret in COMPLETE.items() if name not in gone}
-    kept = dict(held)
-    assert fill_authority(held, "lab", NOW) == remade
-    assert all(held[name] == secret for name, secret in kept.items() if name not in remade)
-    authority = authority_of(held)
+def test_fill_authority_generates_only_the_missing_ca_parts(missing: set[str], regenerated: list[str]) -> None:
+    secrets = {name: secret for name, secret in COMPLETE.items() if name not in missing}
+    original = dict(secrets)
+    assert fill_authority(secrets, "lab", NOW) == regenerated
+    assert all(secrets[name] == secret for name, secret in original.items() if name not in regenerated)
+    authority = authority_of(secrets)
     assert authority is not None
     check_authority(authority, NOW)
 
 
 @pytest.mark.parametrize(
-    ("gone", "said"),
+    ("missing", "message"),
     [
         ({"root_certificate"}, "pki/root_certificate: is missing, but other parts of the CA are there"),
         ({"root_certificate", "intermediate_key"}, "pki/root_certificate: is missing"),
         ({"root_key", "intermediate_key"}, "pki/root_key: is offline, and the intermediate has to be made"),
     ],
 )
-def test_what_cant_be_mended(gone: set[str], said: str) -> None:
-    held = {name: secret for name, secret in COMPLETE.items() if name not in gone}
-    kept = dict(held)
+def test_unrecoverable_ca_is_rejected_and_left_unchanged(missing: set[str], message: str) -> None:
+    secrets = {name: secret for name, secret in COMPLETE.items() if name not in missing}
+    original = dict(secrets)
     with pytest.raises(SecretsError) as error:
-        fill_authority(held, "lab", NOW)
-    assert str(error.value).startswith(said)
-    assert held == kept
+        fill_authority(secrets, "lab", NOW)
+    assert str(error.value).startswith(message)
+    assert secrets == original
 
 
-def test_parts_that_dont_fit() -> None:
-    held = {**COMPLETE, "intermediate_key": made()["intermediate_key"]}
+def test_mismatched_or_expired_ca_is_rejected() -> None:
+    secrets = {**COMPLETE, "intermediate_key": generated()["intermediate_key"]}
     with pytest.raises(SecretsError, match="pki/intermediate_key: does not belong to pki/intermediate_certificate"):
-        fill_authority(held, "lab", NOW)
+        fill_authority(secrets, "lab", NOW)
     with pytest.raises(SecretsError, match="is valid from"):
         fill_authority(dict(COMPLETE), "lab", NOW + timedelta(days=2000))
 
 
-def test_every_version_of_the_root_is_trusted() -> None:
+def test_current_and_next_roots_are_trusted_but_retired_is_not() -> None:
     other = make_root("new", NOW).certificate
-    held = {**COMPLETE, "root_certificate": replace(COMPLETE["root_certificate"], next=other, retired="gone")}
-    authority = authority_of(held)
+    secrets = {**COMPLETE, "root_certificate": replace(COMPLETE["root_certificate"], next=other, retired="gone")}
+    authority = authority_of(secrets)
     assert authority is not None
     assert authority.roots == (COMPLETE["root_certificate"].current, other)
 
 
-def test_the_order_of_the_roots_does_not_change_when_they_change_places() -> None:
-    """Otherwise who reads them once would be restarted for nothing."""
+def test_trust_bundle_order_is_stable_when_the_new_root_becomes_current() -> None:
+    """Otherwise services that read the roots only at startup would be restarted needlessly."""
     old, new = make_root("old", NOW).certificate, make_root("new", NOW + timedelta(days=1)).certificate
     before, after = (
         authority_of({**COMPLETE, "root_certificate": replace(COMPLETE["root_certificate"], **versions)})
@@ -125,20 +125,20 @@ PARTS = {
 }
 
 
-def rotated(held: dict[str, Secret], path: str, *phases: str) -> dict[str, Secret]:
-    """All secrets after the rotation of the CA has come through these phases."""
-    held = dict(held)
-    for name, value in renewed(held, parts(held, path), "lab", NOW).items():
-        held[name] = begin(name, held[name], value, "r", RUN)
+def rotated(secrets: dict[str, Secret], path: str, *phases: str) -> dict[str, Secret]:
+    """Return all secrets after a CA rotation has completed these phases."""
+    secrets = dict(secrets)
+    for name, value in renewed(secrets, parts(secrets, path), "lab", NOW).items():
+        secrets[name] = begin(name, secrets[name], value, "r", RUN)
     for phase in phases:
         for name in PARTS[path]:
-            held[name] = finish(name, enter(name, held[name], phase, RUN), phase, RUN)
-    return held
+            secrets[name] = finish(name, enter(name, secrets[name], phase, RUN), phase, RUN)
+    return secrets
 
 
-def ca(held: dict[str, Secret], version: str = "current") -> tuple[str, int] | None:
-    """Which intermediate a version of the CA has, and how many roots are trusted; it can sign."""
-    authority = authority_of({name.partition("/")[2]: secret for name, secret in held.items()}, version)
+def ca(secrets: dict[str, Secret], version: str = "current") -> tuple[str, int] | None:
+    """Check that a version of the CA can sign; return its intermediate and the number of trusted roots."""
+    authority = authority_of({name.partition("/")[2]: secret for name, secret in secrets.items()}, version)
     if authority is None:
         return None
     check_authority(authority, NOW)
@@ -146,7 +146,7 @@ def ca(held: dict[str, Secret], version: str = "current") -> tuple[str, int] | N
 
 
 @pytest.mark.parametrize(("path", "roots"), [("pki/ca", 2), ("pki/intermediate", 1)])
-def test_a_rotation_of_the_ca(path: str, roots: int) -> None:
+def test_ca_rotation_switches_the_intermediate_and_retires_the_old_one(path: str, roots: int) -> None:
     old = COMPLETE["intermediate_certificate"].current
     added = rotated(SITE, path, "added", "verified")
     assert ca(added) == (old, roots)
@@ -155,30 +155,30 @@ def test_a_rotation_of_the_ca(path: str, roots: int) -> None:
     assert new[0] != old
     switched = rotated(SITE, path, "added", "verified", "switched", "drained")
     assert ca(switched, "retired") is None
-    made, trusted = ca(switched) or ("", 0)
-    assert made != old
+    generated, trusted = ca(switched) or ("", 0)
+    assert generated != old
     assert trusted == roots
     retired = {
         name: enter(name, secret, "retired", RUN) if name in PARTS[path] else secret
         for name, secret in switched.items()
     }
-    assert ca(retired) == (made, 1)
+    assert ca(retired) == (generated, 1)
     assert (ca(retired, "retired") or ("", 0))[0] == old
     for name in PARTS[path]:
-        done = close(name, finish(name, retired[name], "retired", RUN), RUN)
-        assert (done.versions(), done.journal, done.policy) == ([switched[name].current], None, POLICY)
+        closed = close(name, finish(name, retired[name], "retired", RUN), RUN)
+        assert (closed.versions(), closed.journal, closed.policy) == ([switched[name].current], None, POLICY)
 
 
 @pytest.mark.parametrize("phases", [("added",), ("added", "verified", "switched")])
-def test_an_abort_goes_back_to_the_old_ca(phases: tuple[str, ...]) -> None:
-    held = rotated(SITE, "pki/ca", *phases)
+def test_abort_rolls_back_to_the_old_ca(phases: tuple[str, ...]) -> None:
+    secrets = rotated(SITE, "pki/ca", *phases)
     for name in PARTS["pki/ca"]:
-        held[name] = abort(name, held[name], RUN)
-    assert (ca(held) or ("", 0))[0] == COMPLETE["intermediate_certificate"].current
+        secrets[name] = abort(name, secrets[name], RUN)
+    assert (ca(secrets) or ("", 0))[0] == COMPLETE["intermediate_certificate"].current
 
 
 @pytest.mark.parametrize(
-    ("held", "path", "found"),
+    ("secrets", "path", "expected"),
     [
         (SITE, "pki/ca", PARTS["pki/ca"]),
         (SITE, "pki/intermediate", PARTS["pki/intermediate"]),
@@ -193,11 +193,11 @@ def test_an_abort_goes_back_to_the_old_ca(phases: tuple[str, ...]) -> None:
         (rotated(SITE, "pki/intermediate"), "pki/intermediate", PARTS["pki/intermediate"]),
     ],
 )
-def test_what_a_person_means(held: dict[str, Secret], path: str, found: list[str]) -> None:
-    assert parts(held, path) == found
+def test_rotation_path_expands_to_the_ca_parts(secrets: dict[str, Secret], path: str, expected: list[str]) -> None:
+    assert parts(secrets, path) == expected
 
 
-def test_two_rotations_of_the_ca_at_once() -> None:
+def test_ca_rotation_is_refused_during_an_intermediate_rotation() -> None:
     with pytest.raises(SecretsError, match=r"pki/ca: a rotation of pki/intermediate_certificate, .* is under way"):
         parts(rotated(SITE, "pki/intermediate"), "pki/ca")
 
@@ -207,7 +207,7 @@ OFFLINE = {name: secret for name, secret in SITE.items() if name != "pki/root_ke
 
 
 @pytest.mark.parametrize(
-    ("held", "path", "said"),
+    ("secrets", "path", "message"),
     [
         (OFFLINE, "pki/intermediate", "pki/root_key: is offline, and signs the new intermediate; put it back"),
         (OFFLINE, "pki/ca", "pki/root_key: is offline, so the new one would have no old one to go back to"),
@@ -222,32 +222,34 @@ OFFLINE = {name: secret for name, secret in SITE.items() if name != "pki/root_ke
             "pki/intermediate_certificate.next: is missing, but root_certificate have one",
         ),
         (
-            {name: replace(secret, next=made()[name.partition("/")[2]].current) for name, secret in CA.items()},
+            {name: replace(secret, next=generated()[name.partition("/")[2]].current) for name, secret in CA.items()},
             "pki/ca",
             "pki/intermediate_key: does not belong to",
         ),
     ],
 )
-def test_what_cant_be_renewed(held: dict[str, Secret], path: str, said: str) -> None:
+def test_renewal_fails_without_a_root_key_or_with_invalid_next_values(
+    secrets: dict[str, Secret], path: str, message: str
+) -> None:
     with pytest.raises(SecretsError) as error:
-        renewed(held, parts(held, path), "lab", NOW)
-    assert str(error.value).startswith(said)
+        renewed(secrets, parts(secrets, path), "lab", NOW)
+    assert str(error.value).startswith(message)
 
 
-def test_a_lost_root_key_is_no_obstacle_to_another_ca() -> None:
-    held = SITE | {"pki/root_key": replace(SITE["pki/root_key"], current="gone")}
-    assert set(renewed(held, parts(held, "pki/ca"), "lab", NOW)) == set(PARTS["pki/ca"])
+def test_lost_root_key_does_not_block_rotation_to_a_new_ca() -> None:
+    secrets = SITE | {"pki/root_key": replace(SITE["pki/root_key"], current="gone")}
+    assert set(renewed(secrets, parts(secrets, "pki/ca"), "lab", NOW)) == set(PARTS["pki/ca"])
 
 
-def test_another_ca_that_a_person_brings() -> None:
-    brought = {f"pki/{name}": secret.current for name, secret in made().items()}
-    held = {name: replace(secret, next=brought.get(name)) for name, secret in OFFLINE.items()}
-    names = parts(held, "pki/ca")
-    assert renewed(held, names, "lab", NOW) == {name: brought[name] for name in names}
+def test_rotation_uses_an_external_ca_supplied_as_next() -> None:
+    external_ca = {f"pki/{name}": secret.current for name, secret in generated().items()}
+    secrets = {name: replace(secret, next=external_ca.get(name)) for name, secret in OFFLINE.items()}
+    names = parts(secrets, "pki/ca")
+    assert renewed(secrets, names, "lab", NOW) == {name: external_ca[name] for name in names}
 
 
-def brought(directory: Path, usage: str) -> dict[str, Secret]:
-    """A CA that was made with openssl, RSA keys, and stored as a person would write it."""
+def external_ca(directory: Path, usage: str) -> dict[str, Secret]:
+    """Return a CA created with openssl, with RSA keys, stored as an operator would write it."""
     script = """
     set -e; cd "$1"; umask 077
     openssl req -x509 -newkey rsa:2048 -nodes -keyout root.key -out root.crt -days 30 -subj "/CN=Corporate" \\
@@ -262,18 +264,18 @@ def brought(directory: Path, usage: str) -> dict[str, Secret]:
     return {name: Secret.of({"current": (directory / file).read_text()}, name) for name, file in files.items()}
 
 
-def test_an_authority_without_key_usage(tmp_path: Path) -> None:
-    """Debian 13's Python refuses it, and with it each client on the hosts that is written in Python."""
+def test_external_ca_without_key_usage_is_rejected(tmp_path: Path) -> None:
+    """Python on Debian 13 rejects such a CA, and so does every Python client on the hosts."""
     with pytest.raises(SecretsError, match="refused by servers and clients: Path length given without key usage"):
-        fill_authority(brought(tmp_path, "nsComment=none"), "lab", datetime.now(UTC))
+        fill_authority(external_ca(tmp_path, "nsComment=none"), "lab", datetime.now(UTC))
 
 
-def test_an_authority_that_the_site_brings(tmp_path: Path) -> None:
-    """Nothing is made, and it signs."""
-    held = brought(tmp_path, "keyUsage=critical,keyCertSign,cRLSign")
+def test_external_ca_is_used_unchanged_and_signs_valid_certificates(tmp_path: Path) -> None:
+    """Nothing is generated, and the CA can sign."""
+    secrets = external_ca(tmp_path, "keyUsage=critical,keyCertSign,cRLSign")
     now = datetime.now(UTC)
-    assert fill_authority(held, "lab", now) == []
-    authority = authority_of(held)
+    assert fill_authority(secrets, "lab", now) == []
+    authority = authority_of(secrets)
     assert authority is not None
     wanted = Wanted(("db1.lab.internal",), ("server",), timedelta(days=90))
     key = ec.generate_private_key(ec.SECP256R1())
@@ -287,6 +289,6 @@ def test_an_authority_that_the_site_brings(tmp_path: Path) -> None:
     assert needs_issue(chain, public, authority, wanted, now) is None
 
 
-def test_no_authority_yet() -> None:
+def test_authority_is_none_until_the_ca_is_complete() -> None:
     assert authority_of({}) is None
     assert authority_of({"root_certificate": COMPLETE["root_certificate"]}) is None

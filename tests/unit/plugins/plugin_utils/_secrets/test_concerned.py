@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Which services the rotation of a secret concerns, in the house's own catalogue."""
+"""Which services in the collection's catalog are affected by the rotation of a secret."""
 
 from __future__ import annotations
 
@@ -16,28 +16,32 @@ SERVICES = catalogue.load(check=False).services
 @pytest.mark.parametrize(
     ("secrets", "services"),
     [
-        pytest.param([], [], id="nothing"),
-        pytest.param(["redis/app_cache"], ["credentials", "redis"], id="a password of an application"),
-        pytest.param(["postgresql/etcd"], ["credentials", "etcd", "postgresql"], id="a service's user at another one"),
+        pytest.param([], [], id="no secrets"),
+        pytest.param(["redis/app_cache"], ["credentials", "redis"], id="application password"),
+        pytest.param(
+            ["postgresql/etcd"], ["credentials", "etcd", "postgresql"], id="one service's user in another service"
+        ),
         pytest.param(["postgresql/superuser"], ["credentials", "postgresql"], id="a service's own user"),
-        pytest.param(["redis/backup_ssh"], ["backup_store", "credentials", "redis"], id="a key for the stores"),
-        pytest.param(["shop/app"], ["credentials"], id="of an application that brings its own service"),
+        pytest.param(
+            ["redis/backup_ssh"], ["backup_store", "credentials", "redis"], id="SSH key for the backup stores"
+        ),
+        pytest.param(["shop/app"], ["credentials"], id="secret of an application with its own service"),
         pytest.param(["redis/admin", "etcd/root"], ["credentials", "etcd", "redis"], id="two secrets of two services"),
     ],
 )
-def test_a_secret_concerns_who_has_to_do_with_it(secrets: list[str], services: list[str]) -> None:
+def test_rotation_affects_the_services_that_own_or_use_the_secret(secrets: list[str], services: list[str]) -> None:
     assert concerned(secrets, SERVICES) == services
 
 
-def test_the_ca_concerns_every_service() -> None:
+def test_ca_rotation_affects_every_service_that_supports_rotation() -> None:
     assert concerned(["pki/intermediate"], SERVICES) == sorted(s for s in SERVICES if SERVICES[s].rotates)
 
 
-def test_the_host_key_of_the_stores_concerns_who_keeps_copies_there() -> None:
-    found = concerned(["backup_store/host_key"], SERVICES)
-    assert {"backup_store", *(s for s in SERVICES if SERVICES[s].backup)} <= set(found)
+def test_backup_store_host_key_affects_every_service_with_backups() -> None:
+    affected = concerned(["backup_store/host_key"], SERVICES)
+    assert {"backup_store", *(s for s in SERVICES if SERVICES[s].backup)} <= set(affected)
 
 
-def test_certificates_that_are_due_concern_those_who_have_some() -> None:
-    found = concerned([], SERVICES, certificates=True)
-    assert found == sorted(s for s in SERVICES if SERVICES[s].certificates)
+def test_certificate_renewal_affects_services_with_certificates() -> None:
+    affected = concerned([], SERVICES, certificates=True)
+    assert affected == sorted(s for s in SERVICES if SERVICES[s].certificates)

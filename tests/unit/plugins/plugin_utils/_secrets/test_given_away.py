@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What an intruder on a host knows, in the house's own catalogue."""
+"""Which secrets a compromised host exposes, according to the collection's catalog."""
 
 from __future__ import annotations
 
@@ -11,16 +11,16 @@ from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.given_a
 from ansible_collections.holdfast.platform.plugins.plugin_utils._services import catalogue
 
 CATALOGUE = catalogue.load(check=False)
-#: What every host of a site with logs sends its lines with.
+#: The credential that every host uses to ship logs, in a site with a log backend.
 LOGS = "logs/writer"
 EXTRA = ("postgresql/orders", "redis/app_cache", "shop/app", "base/deploy_key", "pki/root_key")
-HELD = [*(f"{secret.owner}/{secret.name}" for secret in CATALOGUE.secrets_of(CATALOGUE.services)), *EXTRA]
+ALL_SECRETS = [*(f"{secret.owner}/{secret.name}" for secret in CATALOGUE.secrets_of(CATALOGUE.services)), *EXTRA]
 
 
 @pytest.mark.parametrize(
-    ("groups", "credentials", "known", "unknown"),
+    ("groups", "credentials", "exposed", "not_exposed"),
     [
-        pytest.param([], [], [LOGS], [path for path in HELD if path != LOGS], id="nothing but the foundation"),
+        pytest.param([], [], [LOGS], [path for path in ALL_SECRETS if path != LOGS], id="base services only"),
         pytest.param(
             ["etcd", "postgresql"],
             [],
@@ -33,10 +33,10 @@ HELD = [*(f"{secret.owner}/{secret.name}" for secret in CATALOGUE.secrets_of(CAT
         pytest.param(["kubernetes_worker"], [], ["kubernetes/ca"], ["kubernetes/etcd_ca"], id="a worker"),
     ],
 )
-def test_what_a_lost_host_gives_away(
-    groups: list[str], credentials: list[str], known: list[str], unknown: list[str]
+def test_compromised_host_exposes_only_the_secrets_it_uses(
+    groups: list[str], credentials: list[str], exposed: list[str], not_exposed: list[str]
 ) -> None:
-    found = given_away(CATALOGUE.carried(groups, {"logs"}), credentials, HELD)
-    assert found[0] == "pki/ca"
-    assert set(known) <= set(found)
-    assert not set(unknown) & set(found)
+    result = given_away(CATALOGUE.carried(groups, {"logs"}), credentials, ALL_SECRETS)
+    assert result[0] == "pki/ca"
+    assert set(exposed) <= set(result)
+    assert not set(not_exposed) & set(result)

@@ -49,14 +49,14 @@ def read(text: str) -> dict[str, str]:
         ("\n# x=1\n---\netcd:\r\n  root: a=b\r\n", {"etcd/root": "a=b"}),
     ],
 )
-def test_forms(text: str, values: dict[str, str]) -> None:
+def test_yaml_json_and_dotenv_files_are_parsed(text: str, values: dict[str, str]) -> None:
     if "APP_RW" in text:
         values = {**values, "postgresql/app_rw": "a=b #c"}
     assert read(text) == values
 
 
 @pytest.mark.parametrize(
-    ("text", "said"),
+    ("text", "message"),
     [
         ("\n# nothing\n", "old.yml: holds nothing"),
         ("hunter2", "old.yml: has to be a mapping of owners"),
@@ -88,10 +88,10 @@ def test_forms(text: str, values: dict[str, str]) -> None:
         ("A_B_C=hunter2", "no secret of this site: A_B_C (a/b_c or a_b/c?)"),
     ],
 )
-def test_a_file_that_is_none(text: str, said: str) -> None:
+def test_malformed_import_file_is_rejected_without_showing_values(text: str, message: str) -> None:
     with pytest.raises(SecretsError) as error:
         read(text)
-    assert said in str(error.value)
+    assert message in str(error.value)
     assert "hunter2" not in str(error.value)
 
 
@@ -106,7 +106,7 @@ POLICIES: dict[str, Policy | None] = {
 
 
 @pytest.mark.parametrize(
-    ("path", "value", "said"),
+    ("path", "value", "message"),
     [
         (
             "etcd/rot",
@@ -124,16 +124,16 @@ POLICIES: dict[str, Policy | None] = {
         ("pki/root_key", "hunter2", "pki/root_key: has to be in PEM form"),
     ],
 )
-def test_values_that_dont_fit(path: str, value: str, said: str) -> None:
+def test_invalid_values_are_rejected_without_being_shown(path: str, value: str, message: str) -> None:
     with pytest.raises(SecretsError) as error:
         check({path: value, "etcd/root": value}, POLICIES, "old.yml")
-    assert said in str(error.value)
+    assert message in str(error.value)
     assert "hunter2" not in str(error.value)
 
 
-def test_values_that_fit() -> None:
+def test_values_that_match_their_policy_are_accepted() -> None:
     values = {
-        "etcd/root": "it\u2019s \U0001f469\u200d\U0001f527",  # short and odd, but in use, so it is taken
+        "etcd/root": "it\u2019s \U0001f469\u200d\U0001f527",  # short and unusual, but already in use, so accepted
         "etcd/hex": "0aF",
         "etcd/base64": "aHVudGVyMg==",
         "etcd/uuid": "527347d3-9653-07dc-adc0-598b8f2b0f4d",
@@ -143,14 +143,14 @@ def test_values_that_fit() -> None:
     check(values, POLICIES, "old.yml")
 
 
-def test_what_an_import_makes() -> None:
+def test_import_adds_new_secrets_and_replaces_changed_ones() -> None:
     policies: dict[str, Any] = {f"shop/{name}": Policy(length=40) for name in ("new", "same", "other")}
     same = Secret(current="same", created="x", policy=Policy())
-    held = {"same": same, "other": Secret(current="old", created="x", slot="b"), "left": same}
+    secrets = {"same": same, "other": Secret(current="old", created="x", slot="b"), "left": same}
     values = {"new": "one", "same": "same", "other": "two"}
-    assert take_in(held, "shop", values, policies, NOW) == (["shop/new"], ["shop/other"])
+    assert take_in(secrets, "shop", values, policies, NOW) == (["shop/new"], ["shop/other"])
     stamp = "2026-11-21T09:00:00Z"
-    assert held == {
+    assert secrets == {
         "new": Secret(current="one", created=stamp, policy=Policy(length=40)),
         "same": same,
         "other": Secret(current="two", created=stamp, policy=Policy(length=40), slot="b"),
@@ -158,8 +158,8 @@ def test_what_an_import_makes() -> None:
     }
 
 
-def test_a_rotation_under_way_stays_as_it_is() -> None:
+def test_import_refuses_a_secret_with_a_rotation_in_progress() -> None:
     journal = Journal("1", "added", "x", "x", "ci3:4711", "x", 7)
-    held = {"app": Secret(current="old", next="new", created="x", journal=journal)}
+    secrets = {"app": Secret(current="old", next="new", created="x", journal=journal)}
     with pytest.raises(SecretsError, match=r"shop/app: its rotation is under way \('added' done\); finish or abort it"):
-        take_in(held, "shop", {"app": "other"}, {"shop/app": Policy()}, NOW)
+        take_in(secrets, "shop", {"app": "other"}, {"shop/app": Policy()}, NOW)

@@ -32,7 +32,7 @@ OLD = Secret(current="kept", created="2026-01-01T00:00:00Z", policy=Policy())
 
 
 @pytest.mark.parametrize(
-    ("policy", "letters", "length"),
+    ("policy", "alphabet", "length"),
     [
         (Policy(), "alnum", 32),
         (Policy(length=8), "alnum", 8),
@@ -44,30 +44,32 @@ OLD = Secret(current="kept", created="2026-01-01T00:00:00Z", policy=Policy())
     ],
 )
 @pytest.mark.parametrize("make", [generate, lambda policy: placeholder("etcd/root", policy)])
-def test_shape_of_values(make: Any, policy: Policy, letters: str, length: int) -> None:
+def test_values_have_the_length_and_alphabet_of_their_policy(
+    make: Any, policy: Policy, alphabet: str, length: int
+) -> None:
     value = make(policy)
     assert len(value) == length
-    if letters == "base64":
+    if alphabet == "base64":
         assert len(base64.b64decode(value, validate=True)) == policy.length
-    elif letters == "uuid":
+    elif alphabet == "uuid":
         assert str(uuid.UUID(value)) == value
-    elif letters == "bootstrap":
+    elif alphabet == "bootstrap":
         assert re.fullmatch(r"[a-z0-9]{6}\.[a-z0-9]{16}", value)
     else:
         assert value.isascii()
         assert value.isalnum()
-        assert letters == "alnum" or set(value) <= set("0123456789abcdef")
+        assert alphabet == "alnum" or set(value) <= set("0123456789abcdef")
 
 
 def test_generated_values_differ() -> None:
     assert len({generate(Policy()) for _ in range(100)}) == 100
 
 
-def test_placeholder_is_the_same_within_a_run_and_only_there() -> None:
-    one = placeholder("etcd/root", Policy())
-    assert one == placeholder("etcd/root", Policy())
-    assert one != placeholder("etcd/other", Policy())
-    assert one != placeholder("etcd/root", Policy(), key=b"another run")
+def test_placeholder_is_stable_per_secret_and_run() -> None:
+    baseline = placeholder("etcd/root", Policy())
+    assert baseline == placeholder("etcd/root", Policy())
+    assert baseline != placeholder("etcd/other", Policy())
+    assert baseline != placeholder("etcd/root", Policy(), key=b"another run")
 
 
 # The first test vector of RFC 8032, section 7.1: seed and public key.
@@ -75,7 +77,7 @@ SEED = bytes.fromhex("9d61b19deffd5a60ba844af492ec2cc44449c5697b326919703bac031c
 PUBLIC = bytes.fromhex("d75a980182b10ab7d54bfed3c964073a0ee172f3daa62325af021a68f707511a")
 
 
-def test_the_public_part_of_an_ssh_key() -> None:
+def test_ssh_public_key_matches_the_rfc_8032_test_vector() -> None:
     private = ssh_private_key(SEED)
     assert private.startswith("-----BEGIN OPENSSH PRIVATE KEY-----\n")
     assert private.endswith("\n")
@@ -83,7 +85,7 @@ def test_the_public_part_of_an_ssh_key() -> None:
     assert (kind, base64.b64decode(blob)[-32:]) == ("ssh-ed25519", PUBLIC)
 
 
-def test_ssh_keys_differ_and_a_placeholder_is_the_same_within_a_run() -> None:
+def test_ssh_keys_are_unique_and_placeholders_stable_within_a_run() -> None:
     policy = Policy(kind="ssh_key")
     assert len({ssh_public_key(generate(policy)) for _ in range(10)}) == 10
     first, second = (ssh_public_key(placeholder("etcd/backup_ssh", policy)) for _ in range(2))
@@ -91,13 +93,13 @@ def test_ssh_keys_differ_and_a_placeholder_is_the_same_within_a_run() -> None:
     assert first != ssh_public_key(placeholder("postgresql/backup_ssh", policy))
 
 
-def test_a_password_has_no_public_part() -> None:
+def test_ssh_public_key_rejects_a_password() -> None:
     with pytest.raises(SecretsError, match="no private key of SSH"):
         ssh_public_key("hunter2")
 
 
 @pytest.mark.parametrize("kind", ["ec_key", "ca"])
-def test_keys_in_pem_differ_and_a_placeholder_is_the_same_within_a_run(kind: str) -> None:
+def test_pem_keys_are_unique_and_placeholders_stable_within_a_run(kind: str) -> None:
     policy = Policy(kind=kind)
     assert len({authority.public_part(generate(policy)) for _ in range(5)}) == 5
     first, second = (authority.public_part(placeholder("kubernetes/ca", policy)) for _ in range(2))
@@ -105,7 +107,7 @@ def test_keys_in_pem_differ_and_a_placeholder_is_the_same_within_a_run(kind: str
     assert first != authority.public_part(placeholder("kubernetes/etcd_ca", policy))
 
 
-def test_an_authority_of_a_program_signs_for_itself() -> None:
+def test_generated_service_ca_is_self_signed_with_a_unique_subject() -> None:
     values = [generate(Policy(kind="ca")) for _ in range(2)]
     certificate, other = (x509.load_pem_x509_certificates(value.encode())[0] for value in values)
     certificate.verify_directly_issued_by(certificate)
@@ -114,14 +116,14 @@ def test_an_authority_of_a_program_signs_for_itself() -> None:
     assert other.subject != certificate.subject
 
 
-def test_an_ssh_key_s_policy_is_kept_without_what_means_nothing_to_it() -> None:
+def test_ssh_key_policy_is_serialized_without_irrelevant_fields() -> None:
     policy = Policy(kind="ssh_key", lifetime="90d")
     assert policy.as_data() == {"kind": "ssh_key", "rotation": "replace", "lifetime": "90d"}
     assert Policy.of(policy.as_data(), "here") == policy
 
 
 @pytest.mark.parametrize(
-    ("data", "said"),
+    ("data", "message"),
     [
         ({"lenght": 32}, "unknown key 'lenght'; known are length, alphabet, lifetime, rotation, kind"),
         ({"kind": "gpg_key"}, "kind is 'gpg_key', it has to be one of text, ssh_key"),
@@ -133,11 +135,11 @@ def test_an_ssh_key_s_policy_is_kept_without_what_means_nothing_to_it() -> None:
         ({"lifetime": "90"}, "lifetime: '90' is not a span of time"),
     ],
 )
-def test_policy_errors(data: dict[str, Any], said: str) -> None:
+def test_invalid_policy_is_rejected_with_its_location(data: dict[str, Any], message: str) -> None:
     with pytest.raises(SecretsError) as error:
         Policy.of(data, "extra.shop.key")
     assert str(error.value).startswith("extra.shop.key: ")
-    assert said in str(error.value)
+    assert message in str(error.value)
 
 
 @pytest.mark.parametrize(
@@ -148,12 +150,12 @@ def test_policy_errors(data: dict[str, Any], said: str) -> None:
         Secret(current="b", previous="a", next="c", created="x", policy=Policy(rotation="alternate")),
     ],
 )
-def test_secret_survives_a_file(secret: Secret) -> None:
+def test_secret_round_trips_through_serialization(secret: Secret) -> None:
     assert Secret.of(secret.as_data(), "x") == secret
 
 
 @pytest.mark.parametrize(
-    ("data", "said"),
+    ("data", "message"),
     [
         ("hunter2", "is not a mapping"),
         ({"created": "hunter2"}, "root.current: has to be a text"),
@@ -163,29 +165,29 @@ def test_secret_survives_a_file(secret: Secret) -> None:
         ({"current": "hunter2", "length": 1}, "length is 1"),
     ],
 )
-def test_entry_errors_hold_no_value(data: Any, said: str) -> None:
+def test_invalid_entry_is_rejected_without_showing_its_value(data: Any, message: str) -> None:
     with pytest.raises(SecretsError) as error:
         Secret.of(data, "secrets/etcd.yml: root")
-    assert said in str(error.value)
+    assert message in str(error.value)
     assert "hunter2" not in str(error.value)
 
 
-def test_repr_holds_no_value() -> None:
+def test_secret_repr_hides_all_values() -> None:
     assert "hunter2" not in repr(Secret(current="hunter2", previous="hunter2", next="hunter2", created="x"))
 
 
 @pytest.mark.parametrize("name", ["etcd", "a", "pg_rewind2"])
-def test_good_names(name: str) -> None:
+def test_valid_secret_names_are_accepted(name: str) -> None:
     assert check_name("a secret", name) == name
 
 
 @pytest.mark.parametrize("name", ["", "A", "9a", "../etc", "a/b", "a.yml", "a-b", "_a", "a" * 64, "a\n", None, 5])
-def test_bad_names(name: Any) -> None:
+def test_invalid_secret_names_are_rejected(name: Any) -> None:
     with pytest.raises(SecretsError, match="can't name a secret"):
         check_name("a secret", name)
 
 
-def test_split_path() -> None:
+def test_split_path_accepts_only_owner_slash_name() -> None:
     assert split_path("etcd/root") == ("etcd", "root")
     for path in ("etcd", "etcd/", "/root", "etcd/root/x", "../root"):
         with pytest.raises(SecretsError):
@@ -193,7 +195,7 @@ def test_split_path() -> None:
 
 
 @pytest.mark.parametrize(
-    ("present", "declared", "made"),
+    ("present", "declared", "generated"),
     [
         ({}, {}, []),
         ({}, {"b": Policy(), "a": Policy()}, ["a", "b"]),
@@ -202,21 +204,23 @@ def test_split_path() -> None:
         ({"gone": OLD}, {"a": Policy()}, ["a"]),
     ],
 )
-def test_fill(present: dict[str, Secret], declared: dict[str, Policy], made: list[str]) -> None:
-    held = dict(present)
-    assert missing(held, declared) == made
-    assert fill(held, declared, NOW) == made
-    assert held.keys() == {*present, *made}
-    assert all(held[name] == secret for name, secret in present.items())
-    for name in made:
-        assert held[name].created == "2026-11-21T09:00:00Z"
-        assert held[name].policy == declared[name]
-        assert held[name].versions() == [held[name].current]
-    assert fill(held, declared, NOW) == []
+def test_fill_generates_only_missing_secrets(
+    present: dict[str, Secret], declared: dict[str, Policy], generated: list[str]
+) -> None:
+    secrets = dict(present)
+    assert missing(secrets, declared) == generated
+    assert fill(secrets, declared, NOW) == generated
+    assert secrets.keys() == {*present, *generated}
+    assert all(secrets[name] == secret for name, secret in present.items())
+    for name in generated:
+        assert secrets[name].created == "2026-11-21T09:00:00Z"
+        assert secrets[name].policy == declared[name]
+        assert secrets[name].versions() == [secrets[name].current]
+    assert fill(secrets, declared, NOW) == []
 
 
 def test_a_new_policy_keeps_the_value() -> None:
-    held = {"a": OLD}
-    assert fill(held, {"a": Policy(length=64)}, NOW) == []
-    assert held["a"].current == "kept"
-    assert held["a"].policy == Policy(length=64)
+    secrets = {"a": OLD}
+    assert fill(secrets, {"a": Policy(length=64)}, NOW) == []
+    assert secrets["a"].current == "kept"
+    assert secrets["a"].policy == Policy(length=64)

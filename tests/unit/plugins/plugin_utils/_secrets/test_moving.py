@@ -51,9 +51,9 @@ def files(directory: Path) -> VaultFiles:
 
 
 def fill(store: Store, secrets: dict[str, dict[str, Secret]]) -> None:
-    for owner, held in secrets.items():
+    for owner, entries in secrets.items():
         with store.transaction(owner) as changed:
-            changed.update(held)
+            changed.update(entries)
 
 
 def move(source: Store, target: Store, *, replace: bool = False, remove: bool = False) -> Plan:
@@ -62,20 +62,22 @@ def move(source: Store, target: Store, *, replace: bool = False, remove: bool = 
     return planned
 
 
-@pytest.mark.parametrize("way", ["to kv", "to files"])
+@pytest.mark.parametrize("direction", ["to kv", "to files"])
 @pytest.mark.parametrize("remove", [False, True])
-def test_nothing_is_lost(server: FakeKV, tmp_path: Path, way: str, remove: bool) -> None:
+def test_move_between_backends_preserves_all_secrets(
+    server: FakeKV, tmp_path: Path, direction: str, remove: bool
+) -> None:
     stores: list[Store] = [files(tmp_path / "secrets"), kv_store(server)]
-    source, target = stores if way == "to kv" else reversed(stores)
+    source, target = stores if direction == "to kv" else reversed(stores)
     fill(source, ALL)
     assert move(source, target, remove=remove) == Plan(copy=["etcd", "postgresql", "shop"])
     assert content(target) == ALL
     assert content(source) == ({} if remove else ALL)
     if not remove:
-        assert move(source, target) == Plan()  # again: nothing to do
+        assert move(source, target) == Plan()  # a second move has nothing to do
 
 
-def test_other_values_there_are_named(server: FakeKV, tmp_path: Path) -> None:
+def test_conflicting_target_values_are_reported_unless_replaced(server: FakeKV, tmp_path: Path) -> None:
     source, target = files(tmp_path / "secrets"), kv_store(server)
     fill(source, ALL)
     fill(target, {"etcd": {"root": replace(ONE, current="stale")}, "shop": {"old": ONE}, "left": {"x": ONE}})
@@ -87,7 +89,7 @@ def test_other_values_there_are_named(server: FakeKV, tmp_path: Path) -> None:
     assert content(target) == {**ALL, "left": {"x": ONE}}
 
 
-def test_what_is_refused() -> None:
+def test_move_refuses_an_empty_source_or_an_active_rotation() -> None:
     with pytest.raises(SecretsError, match="there are no secrets to move"):
         plan({}, ALL, NOW, lambda _: False, replace=False)
     with pytest.raises(SecretsError, match=r"a rotation is at work on shop/app \(ci3:9\); nothing was moved, wait"):
@@ -95,15 +97,15 @@ def test_what_is_refused() -> None:
     assert plan({"shop": {"app": LIVE}}, {}, NOW, lambda name: name == "ci3:9", replace=False).copy == ["shop"]
 
 
-def test_a_copy_that_differs_is_no_move(tmp_path: Path) -> None:
-    class Forgetful(VaultFiles):
+def test_failed_verification_leaves_the_source_intact(tmp_path: Path) -> None:
+    class MisdirectedFiles(VaultFiles):
         def transaction(self, owner: str) -> Any:
             return super().transaction(f"not_{owner}")
 
     source, target = files(tmp_path / "one"), files(tmp_path / "two")
     fill(source, ALL)
     with pytest.raises(SecretsError, match="etcd, postgresql, shop: differs after it was copied"):
-        carry(source, Forgetful(target.directory, target.passwords), Plan(copy=sorted(ALL)), remove=True)
+        carry(source, MisdirectedFiles(target.directory, target.passwords), Plan(copy=sorted(ALL)), remove=True)
     assert content(source) == ALL
 
 
@@ -125,30 +127,30 @@ move(source, target, remove=True)
 
 
 @pytest.mark.parametrize("writes", [0, 1, 2])
-def test_a_kill_in_the_middle_leaves_the_source_whole(tmp_path: Path, writes: int) -> None:
+def test_kill_during_a_move_leaves_the_source_intact(tmp_path: Path, writes: int) -> None:
     source, target = files(tmp_path / "one"), files(tmp_path / "two")
     fill(source, ALL)
     environment = {**os.environ, "PYTHONPATH": os.pathsep.join(path for path in sys.path if path)}
     argv = [sys.executable, "-c", KILLED, str(source.directory), str(target.directory), str(writes)]
-    done = subprocess.run(argv, env=environment, capture_output=True, text=True, check=False)
-    assert done.returncode == -signal.SIGKILL, done.stderr
+    process = subprocess.run(argv, env=environment, capture_output=True, text=True, check=False)
+    assert process.returncode == -signal.SIGKILL, process.stderr
     assert content(source) == ALL
     assert len(content(target)) == writes
     assert len(move(source, target, remove=True).copy) == 3 - writes
     assert (content(source), content(target)) == ({}, ALL)
 
 
-def test_a_server_that_goes_away_leaves_the_source_whole(server: FakeKV, tmp_path: Path) -> None:
+def test_server_outage_during_a_move_leaves_the_source_intact(server: FakeKV, tmp_path: Path) -> None:
     source, target = files(tmp_path / "secrets"), kv_store(server)
     fill(source, ALL)
     planned = plan(content(source), content(target), NOW, lambda _: False, replace=False)
 
-    class Short(VaultKV):
+    class FailingKV(VaultKV):
         def transaction(self, owner: str) -> Any:
             if owner == "postgresql":
                 server.stop()
             return super().transaction(owner)
 
     with pytest.raises(SecretsError, match="the server does not answer"):
-        carry(source, Short(target.settings, target.environment), planned, remove=True)
+        carry(source, FailingKV(target.settings, target.environment), planned, remove=True)
     assert content(source) == ALL

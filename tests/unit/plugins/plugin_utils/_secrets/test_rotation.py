@@ -37,24 +37,24 @@ OLD = Secret(current="old", created="2026-01-01T00:00:00Z", policy=Policy(rotati
 BEGUN = begin(PATH, OLD, "new", "r1", RUN)
 
 
-def stored(secret: Secret) -> Secret:
-    """As it comes back out of a file: what a run that was killed leaves for the next one."""
+def round_trip(secret: Secret) -> Secret:
+    """Round-trip the secret through its stored form, which is what a killed run leaves for the next run."""
     return Secret.of(secret.as_data(), PATH)
 
 
-def until(phase: str, secret: Secret = BEGUN, run: Run = RUN) -> Secret:
-    """The secret when the phase is complete."""
+def after_phase(phase: str, secret: Secret = BEGUN, run: Run = RUN) -> Secret:
+    """Return the secret after the phase has completed."""
     for name in PHASES[PHASES.index("prepared") + 1 : PHASES.index(phase) + 1]:
         if name not in remaining(secret):
             continue
-        secret = stored(finish(PATH, stored(enter(PATH, secret, name, run)), name, run))
+        secret = round_trip(finish(PATH, round_trip(enter(PATH, secret, name, run)), name, run))
     return secret
 
 
-def inside(phase: str) -> Secret:
-    """The secret while the phase is carried out."""
+def during_phase(phase: str) -> Secret:
+    """Return the secret while the phase is in progress."""
     before = PHASES[PHASES.index(phase) - 1]
-    return stored(enter(PATH, until(before), phase, RUN))
+    return round_trip(enter(PATH, after_phase(before), phase, RUN))
 
 
 def values(secret: Secret) -> tuple[str | None, ...]:
@@ -72,69 +72,71 @@ def values(secret: Secret) -> tuple[str | None, ...]:
         ("retired", ("new", None, None, "old"), ["new"]),
     ],
 )
-def test_what_is_used_and_accepted_in_each_phase(phase: str, versions: tuple[str | None], accepted: list[str]) -> None:
-    for secret in [until(phase)] + ([inside(phase)] if phase != "prepared" else []):
+def test_each_phase_has_the_expected_versions_and_accepted_passwords(
+    phase: str, versions: tuple[str | None], accepted: list[str]
+) -> None:
+    for secret in [after_phase(phase)] + ([during_phase(phase)] if phase != "prepared" else []):
         assert values(secret) == versions
         assert passwords(secret) == accepted
 
 
-def test_a_rotation_ends_with_the_new_value_alone() -> None:
-    secret = close(PATH, until("retired"), RUN)
+def test_completed_rotation_keeps_only_the_new_value_and_swaps_slots() -> None:
+    secret = close(PATH, after_phase("retired"), RUN)
     assert secret == Secret(current="new", created="2026-11-21T09:00:00Z", policy=OLD.policy, slot="b")
-    again = until("retired", begin(PATH, secret, "newer", "r2", RUN))
+    again = after_phase("retired", begin(PATH, secret, "newer", "r2", RUN))
     assert close(PATH, again, RUN).slot == "a"
 
 
 @pytest.mark.parametrize("phase", PHASES[1:])
-def test_each_step_is_the_same_when_it_is_done_again(phase: str) -> None:
-    entered = inside(phase)
+def test_each_phase_is_idempotent_and_resumable(phase: str) -> None:
+    entered = during_phase(phase)
     assert enter(PATH, entered, phase, RUN) == entered
     later = Run("carol@ci, process 3", NOW + LEASE + timedelta(seconds=1))
     resumed = begin(PATH, entered, "another value", "r2", later)
     assert values(resumed) == values(entered)
     assert resumed.journal is not None
     assert (resumed.journal.id, resumed.journal.token) == ("r1", int(later.now.timestamp()))
-    ended = close(PATH, until("retired", resumed, later), later)
-    assert ended == close(PATH, until("retired"), RUN)
+    ended = close(PATH, after_phase("retired", resumed, later), later)
+    assert ended == close(PATH, after_phase("retired"), RUN)
 
 
 @pytest.mark.parametrize("phase", PHASES[1:])
-@pytest.mark.parametrize("moment", [inside, until])
-def test_abort_goes_back_to_the_old_value_and_refuses_the_new_one(phase: str, moment: object) -> None:
-    secret = inside(phase) if moment is inside else until(phase)
+@pytest.mark.parametrize("moment", [during_phase, after_phase])
+def test_abort_rolls_back_unless_the_old_value_is_already_retired(phase: str, moment: object) -> None:
+    secret = during_phase(phase) if moment is during_phase else after_phase(phase)
     if phase == "retired":
         with pytest.raises(SecretsError, match="postgresql/app: the old value is refused already"):
             abort(PATH, secret, RUN)
         return
-    turned = stored(abort(PATH, secret, RUN))
-    assert abort(PATH, turned, RUN) == turned
-    assert turned.current == "old"
-    assert turned.slot == "a"
-    assert "new" in (turned.previous, turned.retired)
-    assert remaining(turned) in ((*PHASES[3:],), (*PHASES[5:],))
-    last = until("retired", turned)
+    aborted = round_trip(abort(PATH, secret, RUN))
+    assert abort(PATH, aborted, RUN) == aborted
+    assert aborted.current == "old"
+    assert aborted.slot == "a"
+    assert "new" in (aborted.previous, aborted.retired)
+    assert remaining(aborted) in ((*PHASES[3:],), (*PHASES[5:],))
+    last = after_phase("retired", aborted)
     assert values(last) == ("old", None, None, "new")
     assert close(PATH, last, RUN) == OLD
 
 
-def test_abort_before_anything_was_added() -> None:
-    assert close(PATH, until("retired", abort(PATH, BEGUN, RUN)), RUN) == OLD
+def test_abort_before_the_added_phase_restores_the_old_secret() -> None:
+    assert close(PATH, after_phase("retired", abort(PATH, BEGUN, RUN)), RUN) == OLD
 
 
-def test_a_phase_out_of_turn() -> None:
+def test_out_of_order_phase_is_rejected() -> None:
     with pytest.raises(SecretsError, match=r"after 'prepared' comes \('added',\), not 'switched'"):
         enter(PATH, BEGUN, "switched", RUN)
     with pytest.raises(SecretsError, match="'switched' was never entered"):
-        finish(PATH, until("verified"), "switched", RUN)
+        finish(PATH, after_phase("verified"), "switched", RUN)
     with pytest.raises(SecretsError, match="'retired' was never entered"):
-        finish(PATH, until("drained"), "retired", RUN)
+        finish(PATH, after_phase("drained"), "retired", RUN)
     with pytest.raises(SecretsError, match="can't be closed before drained, retired"):
-        close(PATH, until("switched"), RUN)
+        close(PATH, after_phase("switched"), RUN)
     with pytest.raises(SecretsError, match="no rotation of it is under way"):
         enter(PATH, OLD, "added", RUN)
 
 
-def test_a_second_run_is_refused_while_the_first_is_at_work() -> None:
+def test_second_run_is_refused_while_the_first_holds_the_lease() -> None:
     with pytest.raises(
         SecretsError, match="alice@laptop, process 1 is at work on its rotation, phase after 'prepared'"
     ):
@@ -151,7 +153,7 @@ def test_a_second_run_is_refused_while_the_first_is_at_work() -> None:
         replace(OTHER, take_over=True),
     ],
 )
-def test_a_run_that_is_gone_is_followed_and_fenced_off(run: Run) -> None:
+def test_takeover_of_a_rotation_fences_the_previous_run(run: Run) -> None:
     taken = take(PATH, BEGUN, run)
     assert taken.journal is not None
     assert BEGUN.journal is not None
@@ -161,7 +163,7 @@ def test_a_run_that_is_gone_is_followed_and_fenced_off(run: Run) -> None:
         enter(PATH, taken, "added", RUN)
 
 
-def test_each_phase_renews_the_runs_word() -> None:
+def test_entering_a_phase_renews_the_lease() -> None:
     later = replace(RUN, now=NOW + timedelta(minutes=9))
     entered = enter(PATH, BEGUN, "added", later)
     assert entered.journal is not None
@@ -172,18 +174,18 @@ def test_each_phase_renews_the_runs_word() -> None:
     ("secret", "expected"),
     [
         (OLD, [Account("app_a", "old"), Account("app_b", None, login=False)]),
-        (until("added"), [Account("app_a", "old"), Account("app_b", "new")]),
-        (until("switched"), [Account("app_a", "old"), Account("app_b", "new")]),
-        (until("retired"), [Account("app_a", None, login=False), Account("app_b", "new")]),
+        (after_phase("added"), [Account("app_a", "old"), Account("app_b", "new")]),
+        (after_phase("switched"), [Account("app_a", "old"), Account("app_b", "new")]),
+        (after_phase("retired"), [Account("app_a", None, login=False), Account("app_b", "new")]),
     ],
 )
-def test_the_two_users_of_a_secret_that_alternates(secret: Secret, expected: list[Account]) -> None:
+def test_alternating_secret_has_two_accounts_in_each_phase(secret: Secret, expected: list[Account]) -> None:
     assert accounts("app", secret) == expected
 
 
-def test_no_value_of_a_journal_or_a_secret_is_shown() -> None:
-    assert "old" not in repr(until("switched"))
-    assert "new" not in repr(until("switched"))
+def test_repr_hides_secret_values_during_a_rotation() -> None:
+    assert "old" not in repr(after_phase("switched"))
+    assert "new" not in repr(after_phase("switched"))
 
 
 @pytest.mark.parametrize(
@@ -196,17 +198,19 @@ def test_no_value_of_a_journal_or_a_secret_is_shown() -> None:
         (None, "2020-01-01T00:00:00Z", False),
     ],
 )
-def test_due(policy: Policy | None, created: str, expected: bool) -> None:
+def test_rotatable_secret_is_due_once_its_lifetime_has_elapsed(
+    policy: Policy | None, created: str, expected: bool
+) -> None:
     assert due(Secret("x", created, policy=policy), NOW) is expected
 
 
-def test_what_is_under_way_is_due() -> None:
+def test_secret_with_a_rotation_in_progress_is_due() -> None:
     fresh = replace(BEGUN, created="2026-11-21T08:00:00Z")
     assert due(fresh, NOW)
     assert next_rotation(replace(fresh, policy=Policy(lifetime="1d"))) == datetime(2026, 11, 22, 8, tzinfo=UTC)
 
 
-HELD = {
+SECRETS = {
     "a/old": OLD,
     "a/fresh": replace(OLD, created="2026-11-01T00:00:00Z"),
     "a/never": replace(OLD, policy=Policy(rotation="none")),
@@ -218,20 +222,20 @@ HELD = {
 SERVED = {"a/one"}
 
 
-def test_selection() -> None:
-    assert list(selected(HELD, [], NOW, SERVED, only_due=True)) == ["a/old"]
-    assert list(selected(HELD, ["a/fresh", "a/old", "a/fresh"], NOW, SERVED)) == ["a/fresh", "a/old"]
+def test_selection_returns_due_or_named_secrets_and_rejects_others() -> None:
+    assert list(selected(SECRETS, [], NOW, SERVED, only_due=True)) == ["a/old"]
+    assert list(selected(SECRETS, ["a/fresh", "a/old", "a/fresh"], NOW, SERVED)) == ["a/fresh", "a/old"]
     with pytest.raises(SecretsError, match=r"a/nothing: is no secret of this site; .* rotated: a/fresh, a/old, a/one"):
-        selected(HELD, ["a/nothing"], NOW, SERVED)
-    assert list(selected(HELD, ["a/one"], NOW, SERVED)) == ["a/one"]
+        selected(SECRETS, ["a/nothing"], NOW, SERVED)
+    assert list(selected(SECRETS, ["a/one"], NOW, SERVED)) == ["a/one"]
     with pytest.raises(SecretsError, match=r"b/one: its service knows one value at a time .* none of the house's"):
-        selected(HELD, ["b/one"], NOW, SERVED)
+        selected(SECRETS, ["b/one"], NOW, SERVED)
     with pytest.raises(SecretsError, match="a/never: is never rotated"):
-        selected(HELD, ["a/never"], NOW, SERVED)
+        selected(SECRETS, ["a/never"], NOW, SERVED)
 
 
-def test_a_secret_that_is_never_rotated() -> None:
-    for secret in (HELD["a/never"], HELD["pki/key"]):
+def test_begin_rejects_a_secret_that_is_never_rotated() -> None:
+    for secret in (SECRETS["a/never"], SECRETS["pki/key"]):
         with pytest.raises(SecretsError, match="is never rotated"):
             begin(PATH, secret, "x", "r", RUN)
 
@@ -246,27 +250,27 @@ def test_a_secret_that_is_never_rotated() -> None:
         ({"retired": ""}, "x.retired: has to be a text that is not empty"),
     ],
 )
-def test_a_damaged_entry(data: dict[str, object], message: str) -> None:
+def test_corrupt_rotation_entry_is_rejected(data: dict[str, object], message: str) -> None:
     with pytest.raises(SecretsError, match=message.replace(".", r"\.")):
         Secret.of({"current": "v", "created": "", **data}, "x")
 
 
-def test_the_users_that_services_have_among_themselves() -> None:
-    """The first of the two bears the plain name: a site from before there were two has it already."""
-    names = [[(a.user, a.login) for a in accounts("pool", secret, own=True)] for secret in (OLD, inside("added"))]
+def test_internal_accounts_use_the_plain_name_for_the_first_slot() -> None:
+    """The first user keeps the plain name, which sites deployed with a single user already have."""
+    names = [[(a.user, a.login) for a in accounts("pool", secret, own=True)] for secret in (OLD, during_phase("added"))]
     assert names == [[("pool", True), ("pool_b", False)], [("pool", True), ("pool_b", True)]]
     assert credential("pool", OLD, own=True) == Account("pool", "old")
-    assert credential("pool", inside("switched"), own=True) == Account("pool_b", "new")
-    assert credential("pool", inside("switched"), "previous", own=True) == Account("pool", "old")
-    assert credential("pool", inside("retired"), "retired", own=True) == Account("pool", "old")
+    assert credential("pool", during_phase("switched"), own=True) == Account("pool_b", "new")
+    assert credential("pool", during_phase("switched"), "previous", own=True) == Account("pool", "old")
+    assert credential("pool", during_phase("retired"), "retired", own=True) == Account("pool", "old")
 
 
-def test_what_a_replaced_secret_stands_for() -> None:
-    """One user all the time; nobody logs in with a value that its service has not heard of."""
-    one = replace(OLD, policy=Policy(rotation="replace"))
-    begun = begin(PATH, one, "new", "r1", RUN)
+def test_replace_rotation_has_one_account_and_no_next_credential() -> None:
+    """There is only ever one user, and no client logs in with a value that the service does not have yet."""
+    single_value = replace(OLD, policy=Policy(rotation="replace"))
+    begun = begin(PATH, single_value, "new", "r1", RUN)
     assert accounts("postgres", begun, own=True) == [Account("postgres", "old")]
     assert credential("postgres", begun, "next") is None
-    switched = enter(PATH, until("verified", begun), "switched", RUN)
+    switched = enter(PATH, after_phase("verified", begun), "switched", RUN)
     assert accounts("postgres", switched) == [Account("postgres", "new")]
     assert credential("postgres", switched, "previous") == Account("postgres", "old")

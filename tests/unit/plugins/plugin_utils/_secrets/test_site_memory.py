@@ -24,7 +24,7 @@ CA = x509.load_pem_x509_certificate(ROOTS[0].encode()).fingerprint(hashes.SHA256
 
 
 @pytest.mark.parametrize(
-    ("files", "memory"),
+    ("files", "expected"),
     [
         ({}, Memory()),
         ({"ca.crt": ROOTS[0]}, Memory(CA, frozenset({"base"}))),
@@ -37,16 +37,16 @@ CA = x509.load_pem_x509_certificate(ROOTS[0].encode()).fingerprint(hashes.SHA256
         ),
     ],
 )
-def test_what_a_host_knows(tmp_path: Path, files: dict[str, str], memory: Memory) -> None:
-    """Ask a directory as a host's shell does."""
-    place = tmp_path / "holdfast"
+def test_probe_reads_the_ca_fingerprint_and_services_of_a_host(
+    tmp_path: Path, files: dict[str, str], expected: Memory
+) -> None:
+    """Run the shell probe against a local directory, as it runs on a host."""
+    config_dir = tmp_path / "holdfast"
     for name, text in files.items():
-        (place / name).parent.mkdir(parents=True, exist_ok=True)
-        (place / name).write_text(text, encoding="utf-8")
-    question = QUESTION.replace("/etc/holdfast", str(place))
-    assert (
-        read(subprocess.run(["/bin/sh", "-c", question], capture_output=True, text=True, check=True).stdout) == memory
-    )
+        (config_dir / name).parent.mkdir(parents=True, exist_ok=True)
+        (config_dir / name).write_text(text, encoding="utf-8")
+    probe = QUESTION.replace("/etc/holdfast", str(config_dir))
+    assert read(subprocess.run(["/bin/sh", "-c", probe], capture_output=True, text=True, check=True).stdout) == expected
 
 
 NEW = Memory()
@@ -56,28 +56,42 @@ ALL = {"base": "s/base.yml", "etcd": "s/etcd.yml", "pki": "s/pki.yml", "shop": "
 
 
 @pytest.mark.parametrize(
-    ("memories", "missing", "names"),
+    ("host_states", "missing", "names"),
     [
         pytest.param({"db1": NEW, "db2": NEW}, ALL, [], id="a new site"),
         pytest.param({}, ALL, [], id="no host"),
-        pytest.param({"db1": OLD, "db2": OLD}, ALL, ["secrets/4f6a9c01be27"], id="a living site"),
+        pytest.param({"db1": OLD, "db2": OLD}, ALL, ["secrets/4f6a9c01be27"], id="a deployed site"),
         pytest.param({"db1": NEW, "db2": OLD}, ALL, ["secrets/4f6a9c01be27"], id="a new host beside an old one"),
-        pytest.param({"db1": NEW, "db2": DOWN}, ALL, ["secrets/db2"], id="who does not answer may know it"),
-        pytest.param({"db1": OLD, "db2": DOWN}, ALL, ["secrets/db2", "secrets/4f6a9c01be27"], id="both are told"),
+        pytest.param({"db1": NEW, "db2": DOWN}, ALL, ["secrets/db2"], id="an unreachable host may know the CA"),
+        pytest.param(
+            {"db1": OLD, "db2": DOWN},
+            ALL,
+            ["secrets/db2", "secrets/4f6a9c01be27"],
+            id="unreachable host and known CA are both reported",
+        ),
         pytest.param(
             {"db1": OLD, "db2": Memory("0", frozenset())}, ALL, ["secrets/0", "secrets/4f6a9c01be27"], id="two CAs"
         ),
-        pytest.param({"db1": OLD}, {"pki": "s/pki.yml"}, ["secrets/4f6a9c01be27"], id="the CA alone"),
-        pytest.param({"db1": OLD}, {"etcd": "s/etcd.yml"}, ["secrets/4f6a9c01be27/etcd"], id="a service alone"),
-        pytest.param({"db1": OLD}, {"base": "s/base.yml"}, ["secrets/4f6a9c01be27/base"], id="the foundation alone"),
+        pytest.param({"db1": OLD}, {"pki": "s/pki.yml"}, ["secrets/4f6a9c01be27"], id="only the CA is missing"),
+        pytest.param(
+            {"db1": OLD},
+            {"etcd": "s/etcd.yml"},
+            ["secrets/4f6a9c01be27/etcd"],
+            id="only a service's secrets are missing",
+        ),
+        pytest.param(
+            {"db1": OLD}, {"base": "s/base.yml"}, ["secrets/4f6a9c01be27/base"], id="only the base secrets are missing"
+        ),
         pytest.param({"db1": OLD}, {"redis": "s/redis.yml"}, [], id="a service that is new to the site"),
     ],
 )
-def test_what_would_be_lost(memories: dict[str, Memory], missing: dict[str, str], names: list[str]) -> None:
-    assert [loss.name for loss in losses(memories, missing, "pki")] == names
+def test_missing_secrets_are_losses_only_if_a_host_may_use_them(
+    host_states: dict[str, Memory], missing: dict[str, str], names: list[str]
+) -> None:
+    assert [loss.name for loss in losses(host_states, missing, "pki")] == names
 
 
-def test_the_words() -> None:
+def test_loss_message_names_the_file_and_at_most_three_hosts() -> None:
     hosts = {f"db{number}": OLD for number in range(1, 6)}
     (loss,) = losses(hosts, ALL, "pki")
     assert loss.what.startswith(

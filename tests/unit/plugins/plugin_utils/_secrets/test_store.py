@@ -36,8 +36,8 @@ CHECKOUT = Path(__file__).parents[5]
 
 
 @dataclass
-class Memory:
-    """A second backend: the interface is all that the surface above it needs."""
+class InMemoryStore:
+    """An in-memory backend, which shows that the calling code needs only the interface."""
 
     held: dict[str, dict[str, Secret]] = field(default_factory=dict)
 
@@ -51,7 +51,7 @@ class Memory:
         return f"memory of {owner}"
 
 
-STORE = Memory({"etcd": {"root": Secret(current="now", previous="before", created="x")}})
+STORE = InMemoryStore({"etcd": {"root": Secret(current="now", previous="before", created="x")}})
 
 
 @pytest.mark.parametrize(
@@ -62,19 +62,19 @@ STORE = Memory({"etcd": {"root": Secret(current="now", previous="before", create
         ("etcd/root", {"version": "previous"}, "before"),
     ],
 )
-def test_read_value(path: str, options: dict[str, Any], value: str) -> None:
+def test_read_value_returns_the_requested_version(path: str, options: dict[str, Any], value: str) -> None:
     assert read_value(STORE, path, **options) == value
 
 
 @pytest.mark.parametrize("path", ["etcd/root", "shop/undeclared", "pki/root_certificate"])
-def test_check_mode_of_a_site_without_secrets(path: str) -> None:
-    value = read_value(Memory(), path, check=True)
+def test_check_mode_returns_a_stable_placeholder_for_a_missing_secret(path: str) -> None:
+    value = read_value(InMemoryStore(), path, check=True)
     assert len(value) == 32
-    assert value == read_value(Memory(), path, check=True)
+    assert value == read_value(InMemoryStore(), path, check=True)
 
 
 @pytest.mark.parametrize(
-    ("path", "options", "said"),
+    ("path", "options", "message"),
     [
         ("etcd/root", {}, "etcd/root: is not in memory of etcd; the task holdfast.platform.secrets, the first of"),
         ("pki/root_key", {}, "makes the site's CA"),
@@ -84,18 +84,18 @@ def test_check_mode_of_a_site_without_secrets(path: str) -> None:
         ("etcd/root", {"version": "next"}, "is not in memory"),
     ],
 )
-def test_what_is_missing(path: str, options: dict[str, Any], said: str) -> None:
+def test_reading_a_missing_secret_fails_with_an_explanation(path: str, options: dict[str, Any], message: str) -> None:
     with pytest.raises(SecretsError) as error:
-        read_value(Memory(), path, **options)
-    assert said in str(error.value)
+        read_value(InMemoryStore(), path, **options)
+    assert message in str(error.value)
 
 
-def test_a_version_that_is_not_there() -> None:
+def test_missing_version_fails_even_in_check_mode() -> None:
     with pytest.raises(SecretsError, match="etcd/root: has no next value in memory of etcd"):
         read_value(STORE, "etcd/root", version="next", check=True)
 
 
-def test_declared_policies() -> None:
+def test_declared_policies_combine_deployed_services_and_extra() -> None:
     declared = declared_policies({"etcd": ["a"], "postgresql": [], "other": ["a"]}, {"shop": {"key": {"length": 64}}})
     assert declared["etcd"]["root"] == Policy(rotation="alternate")
     assert declared["shop"] == {"key": Policy(length=64)}
@@ -103,7 +103,7 @@ def test_declared_policies() -> None:
 
 
 @pytest.mark.parametrize(
-    ("extra", "said"),
+    ("extra", "message"),
     [
         ({"etcd": {"root": {}}}, "extra.etcd.root: roles/etcd/meta/service.yml declares it already"),
         ({"etcd": {"Root": {}}}, "'Root' can't name a secret"),
@@ -113,13 +113,13 @@ def test_declared_policies() -> None:
         ({"shop": {"a": "b"}}, "extra.shop.a: has to be a mapping"),
     ],
 )
-def test_mistakes_in_extra(extra: Any, said: str) -> None:
+def test_invalid_extra_secrets_are_rejected(extra: Any, message: str) -> None:
     with pytest.raises(SecretsError) as error:
         declared_policies({"etcd": ["a"]}, extra)
-    assert said in str(error.value)
+    assert message in str(error.value)
 
 
-def test_declared_certificates() -> None:
+def test_declared_certificates_are_returned_for_known_services_only() -> None:
     assert declared_certificates("etcd")["etcd"]["owner"] == "etcd"
     with pytest.raises(SecretsError, match="unknown service"):
         declared_certificates("ectd")
@@ -133,46 +133,46 @@ def test_declared_certificates() -> None:
         ({"secrets_dir": "~/secrets"}, f"{Path.home()}/secrets/etcd.yml"),
     ],
 )
-def test_where_the_store_is(variables: dict[str, Any], path: str) -> None:
+def test_secrets_dir_overrides_the_inventory_directory(variables: dict[str, Any], path: str) -> None:
     loader = DataLoader()
     assert open_store(variables, Templar(loader, variables=variables), loader).describe("etcd") == path
 
 
-def test_of_several_inventories_it_is_the_site_s(tmp_path: Path) -> None:
+def test_site_directory_is_used_unless_only_the_inventory_has_secrets(tmp_path: Path) -> None:
     site, first = tmp_path / "north", tmp_path / "first"
     variables = {"site_directory": str(site), "inventory_dir": str(first)}
 
-    def where() -> str:
+    def location() -> str:
         return open_store(variables, Templar(DataLoader(), variables=variables), DataLoader()).describe("etcd")
 
-    assert where() == str(site / "secrets/etcd.yml")
+    assert location() == str(site / "secrets/etcd.yml")
     (first / "secrets").mkdir(parents=True)
-    assert where() == str(first / "secrets/etcd.yml")  # where they were made
+    assert location() == str(first / "secrets/etcd.yml")  # where the secrets were created
     (site / "secrets").mkdir(parents=True)
-    assert where() == str(site / "secrets/etcd.yml")
+    assert location() == str(site / "secrets/etcd.yml")
 
 
-def test_an_inventory_without_a_directory() -> None:
+def test_secrets_dir_is_required_without_an_inventory_directory() -> None:
     loader = DataLoader()
     with pytest.raises(SecretsError, match="secrets_dir: is not set"):
         open_store({}, Templar(loader), loader)
 
 
 @pytest.mark.parametrize(
-    ("variables", "said"),
+    ("variables", "message"),
     [
         ({"secrets_backend": "vault"}, "secrets_backend: is 'vault', it has to be one of files, kv"),
         ({"secrets_backend": "kv"}, "secrets_kv: has to be a mapping with url"),
         ({"secrets_backend": "kv", "secrets_kv": {"url": "x"}}, "secrets_kv.url: has to be https://"),
     ],
 )
-def test_mistakes_in_the_backend(variables: dict[str, Any], said: str) -> None:
+def test_invalid_backend_settings_are_rejected(variables: dict[str, Any], message: str) -> None:
     loader = DataLoader()
-    with pytest.raises(SecretsError, match=said):
+    with pytest.raises(SecretsError, match=message):
         open_store(variables, Templar(loader, variables=variables), loader)
 
 
-def test_the_other_backend() -> None:
+def test_kv_backend_is_opened_with_templated_settings() -> None:
     loader = DataLoader()
     variables = {
         "secrets_backend": "kv",
@@ -180,11 +180,11 @@ def test_the_other_backend() -> None:
         "port": 1,
         "site_name": "north",
     }
-    where = open_store(variables, Templar(loader, variables=variables), loader).describe("etcd")
-    assert where == "secret/holdfast/north/etcd at https://v:1"
+    location = open_store(variables, Templar(loader, variables=variables), loader).describe("etcd")
+    assert location == "secret/holdfast/north/etcd at https://v:1"
 
 
-def test_preload_is_quiet_and_fills_the_cache(tmp_path: Path) -> None:
+def test_preload_ignores_errors_and_fills_the_cache(tmp_path: Path) -> None:
     directory = tmp_path / "secrets"
     loader = DataLoader()
     preload(tmp_path, {}, loader)
@@ -234,29 +234,29 @@ PLAY = """
 
 
 @pytest.mark.ansible
-def test_a_run_asks_the_server_once_for_each_owner(tmp_path: Path) -> None:
-    """Eight workers and tasks, and a token whose login counts as well: none of that costs a question more."""
+def test_run_reads_each_owner_from_the_kv_server_once(tmp_path: Path) -> None:
+    """Eight workers and tasks, and a token whose login is counted too: none of them causes an extra request."""
     server = FakeKV(tmp_path)
     site = tmp_path / "site"
     (site / "group_vars").mkdir(parents=True)
     (site / "site.yml").write_text(SITE)
     shutil.copy(server.ca_file, site / "vault-ca.crt")
-    where = {"url": server.url, "ca_file": "{{ site_directory }}/vault-ca.crt"}  # as docs/secrets.md has it
-    (site / "group_vars/all.yml").write_text(json.dumps({"secrets_backend": "kv", "secrets_kv": where}))
+    location = {"url": server.url, "ca_file": "{{ site_directory }}/vault-ca.crt"}  # as documented in docs/secrets.md
+    (site / "group_vars/all.yml").write_text(json.dumps({"secrets_backend": "kv", "secrets_kv": location}))
     (tmp_path / "play.yml").write_text(PLAY)
     environment = {name: value for name, value in os.environ.items() if not name.startswith(("ANSIBLE_", "HOLDFAST_"))}
     environment |= {"ANSIBLE_CONFIG": str(CHECKOUT / "ansible.cfg"), "ANSIBLE_NOCOLOR": "1"}
     environment |= {"VAULT_ROLE_ID": server.role()["role_id"], "VAULT_SECRET_ID": server.role()["secret_id"]}
-    program = [
+    command = [
         str(part) for part in (Path(sys.executable).with_name("ansible-playbook"), "-i", site, tmp_path / "play.yml")
     ]
 
     def run(*options: str) -> list[str]:
         server.requests.clear()
-        done = subprocess.run(
-            [*program, *options], cwd=CHECKOUT, env=environment, capture_output=True, text=True, check=False
+        process = subprocess.run(
+            [*command, *options], cwd=CHECKOUT, env=environment, capture_output=True, text=True, check=False
         )
-        assert done.returncode == 0, done.stdout + done.stderr
+        assert process.returncode == 0, process.stdout + process.stderr
         return [request.removeprefix("secret/") for request in server.requests]
 
     try:
@@ -278,21 +278,21 @@ def test_a_run_asks_the_server_once_for_each_owner(tmp_path: Path) -> None:
 
 
 @pytest.mark.parametrize(
-    ("variables", "passing"),
+    ("variables", "ephemeral"),
     [
         ({"awx_job_id": 7, "site_directory": "/runner/project/north"}, True),
         ({"awx_job_id": 7, "secrets_dir": "/srv/secrets"}, False),
         ({"site_directory": "/runner/project/north"}, False),
     ],
 )
-def test_what_a_job_of_awx_writes_into_its_project_does_not_last(variables: dict[str, Any], passing: bool) -> None:
+def test_secrets_in_an_awx_job_project_are_marked_ephemeral(variables: dict[str, Any], ephemeral: bool) -> None:
     loader = DataLoader()
     opened = open_store(variables, Templar(loader), loader)
     assert isinstance(opened, VaultFiles)
-    assert opened.passing is passing
+    assert opened.passing is ephemeral
 
 
-def test_no_secret_is_made_where_it_would_not_last(tmp_path: Path) -> None:
+def test_writing_secrets_to_an_ephemeral_directory_is_refused(tmp_path: Path) -> None:
     (tmp_path / "password").write_text("open", encoding="utf-8")
     store = VaultFiles(tmp_path, Passwords(DataLoader(), str(tmp_path / "password")), passing=True)
     with pytest.raises(SecretsError, match="would be lost with this job's copy"), store.transaction("shop") as held:

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Users whom a site declares, and the accounts that follow from their secrets."""
+"""Users that a site declares, and the accounts derived from their secrets."""
 
 from __future__ import annotations
 
@@ -16,22 +16,24 @@ KEYS = ("secret", "roles")
 
 
 @pytest.mark.parametrize(
-    ("given", "reason"),
+    ("declaration", "reason"),
     [
-        pytest.param(None, r"mq\.shop\.secret: has to name a secret", id="nothing"),
+        pytest.param(None, r"mq\.shop\.secret: has to name a secret", id="no declaration"),
         pytest.param({"roles": ["a"]}, r"mq\.shop\.secret: has to name a secret", id="no secret"),
         pytest.param(
-            {"secret": "a/b", "rolls": 1}, r"mq\.shop\.rolls: is not known; a user has secret, roles", id="slip"
+            {"secret": "a/b", "rolls": 1},
+            r"mq\.shop\.rolls: is not known; a user has secret, roles",
+            id="misspelled key",
         ),
     ],
 )
-def test_what_is_no_user_is_refused(given: Any, reason: str) -> None:
+def test_invalid_user_declaration_is_rejected(declaration: Any, reason: str) -> None:
     with pytest.raises(SecretsError, match=reason):
-        judged("mq.shop", given, KEYS)
+        judged("mq.shop", declaration, KEYS)
 
 
 @pytest.mark.parametrize(
-    ("rotation", "found"),
+    ("rotation", "expected"),
     [
         ("replace", [{"roles": ["a"], "name": "shop", "password": "today's"}]),
         (
@@ -43,12 +45,12 @@ def test_what_is_no_user_is_refused(given: Any, reason: str) -> None:
         ),
     ],
 )
-def test_who_may_log_in_has_a_password(rotation: str, found: list[dict[str, Any]]) -> None:
+def test_only_accounts_that_may_log_in_have_a_password(rotation: str, expected: list[dict[str, Any]]) -> None:
     secret = Secret("today's", "", policy=Policy(rotation=rotation))
-    assert accounts("mq.shop", "MQ", {"roles": ["a"]}, "mq/shop", secret) == found
+    assert accounts("mq.shop", "MQ", {"roles": ["a"]}, "mq/shop", secret) == expected
 
 
-def test_a_secret_with_two_values_at_once_is_refused() -> None:
+def test_user_secret_with_dual_rotation_is_rejected() -> None:
     secret = Secret("today's", "", policy=Policy(rotation="dual"))
     with pytest.raises(SecretsError, match="mq/shop is 'dual', and a user of MQ has one password: make it 'alternate'"):
         accounts("mq.shop", "MQ", {}, "mq/shop", secret)

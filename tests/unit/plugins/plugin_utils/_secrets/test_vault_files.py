@@ -20,19 +20,19 @@ from ansible.parsing.vault import VaultLib, VaultSecret
 from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.model import Secret, SecretsError
 from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.vault_files import Passwords, VaultFiles
 
-ONE = Secret(current="hunter2", created="2026-11-21T09:00:00Z")
+SECRET = Secret(current="hunter2", created="2026-11-21T09:00:00Z")
 
 
-def store(directory: Path, word: str | None = "sesame", **options: float) -> VaultFiles:
+def store(directory: Path, phrase: str | None = "sesame", **options: float) -> VaultFiles:
     loader = DataLoader()
-    if word:
-        loader.set_vault_secrets([("default", VaultSecret(word.encode()))])
+    if phrase:
+        loader.set_vault_secrets([("default", VaultSecret(phrase.encode()))])
     return VaultFiles(directory, Passwords(loader), **options)
 
 
 def put(directory: Path, **secrets: Secret) -> Path:
-    with store(directory).transaction("etcd") as held:
-        held.update(secrets)
+    with store(directory).transaction("etcd") as entries:
+        entries.update(secrets)
     return directory / "etcd.yml"
 
 
@@ -40,11 +40,11 @@ def encrypted(text: str) -> bytes:
     return bytes(VaultLib([("default", VaultSecret(b"sesame"))]).encrypt(text))
 
 
-def test_what_was_written_is_read(tmp_path: Path) -> None:
+def test_secrets_round_trip_through_an_encrypted_private_file(tmp_path: Path) -> None:
     directory = tmp_path / "site" / "secrets"
     assert store(directory).read("etcd") == {}
-    path = put(directory, root=ONE)
-    assert store(directory).read("etcd") == {"root": ONE}
+    path = put(directory, root=SECRET)
+    assert store(directory).read("etcd") == {"root": SECRET}
     assert store(directory).read("other") == {}
     assert path.stat().st_mode & 0o777 == 0o600
     assert directory.stat().st_mode & 0o777 == 0o700
@@ -54,36 +54,36 @@ def test_what_was_written_is_read(tmp_path: Path) -> None:
 
 @pytest.mark.ansible
 def test_ansible_vault_opens_the_file(tmp_path: Path) -> None:
-    path = put(tmp_path, root=ONE)
+    path = put(tmp_path, root=SECRET)
     password = tmp_path / "password"
     password.write_text("sesame\n")
     program = Path(sys.executable).with_name("ansible-vault")
-    done = subprocess.run(
+    result = subprocess.run(
         [program, "view", "--vault-password-file", password, path], capture_output=True, text=True, check=True
     )
-    assert "current: hunter2" in done.stdout
+    assert "current: hunter2" in result.stdout
 
 
 def test_nothing_is_written_when_nothing_changed(tmp_path: Path) -> None:
-    path = put(tmp_path, root=ONE)
+    path = put(tmp_path, root=SECRET)
     before = path.stat()
-    put(tmp_path, root=ONE)
+    put(tmp_path, root=SECRET)
     assert path.stat().st_mtime_ns == before.st_mtime_ns
     assert path.stat().st_ino == before.st_ino
 
 
-def test_an_exception_in_the_block_changes_nothing(tmp_path: Path) -> None:
-    path = put(tmp_path, root=ONE)
+def test_exception_in_a_transaction_changes_nothing(tmp_path: Path) -> None:
+    path = put(tmp_path, root=SECRET)
     before = path.read_bytes()
-    with pytest.raises(RuntimeError), store(tmp_path).transaction("etcd") as held:
-        held["other"] = ONE
+    with pytest.raises(RuntimeError), store(tmp_path).transaction("etcd") as entries:
+        entries["other"] = SECRET
         raise RuntimeError
     assert path.read_bytes() == before
     assert sorted(file.name for file in tmp_path.iterdir()) == [".lock", "etcd.yml"]
 
 
 @pytest.mark.parametrize(
-    ("spoil", "said"),
+    ("corruption", "message"),
     [
         (b"", "was cut off, nothing is left of it"),
         (b"\n", "was cut off, nothing is left of it"),
@@ -100,115 +100,122 @@ def test_an_exception_in_the_block_changes_nothing(tmp_path: Path) -> None:
         (encrypted("BAD NAME: {current: hunter2}\n"), "'BAD NAME' is no name of a secret"),
     ],
 )
-def test_a_spoiled_file_is_named_and_kept(tmp_path: Path, spoil: bytes | Callable[[bytes], bytes], said: str) -> None:
-    path = put(tmp_path, **{f"name{number}": ONE for number in range(5)})
-    data = spoil if isinstance(spoil, bytes) else spoil(path.read_bytes())
+def test_corrupt_file_is_reported_by_path_and_left_unchanged(
+    tmp_path: Path, corruption: bytes | Callable[[bytes], bytes], message: str
+) -> None:
+    path = put(tmp_path, **{f"name{number}": SECRET for number in range(5)})
+    data = corruption if isinstance(corruption, bytes) else corruption(path.read_bytes())
     path.write_bytes(data)
     with pytest.raises(SecretsError) as reading:
         store(tmp_path).read("etcd")
-    with pytest.raises(SecretsError) as writing, store(tmp_path).transaction("etcd") as held:
-        held["root"] = ONE
+    with pytest.raises(SecretsError) as writing, store(tmp_path).transaction("etcd") as entries:
+        entries["root"] = SECRET
     for error in (reading, writing):
         assert str(error.value).startswith(f"{path}: ")
-        assert said in str(error.value)
+        assert message in str(error.value)
         assert "hunter2" not in str(error.value)
     assert path.read_bytes() == data
 
 
-def test_every_cut_is_an_error_and_never_an_empty_store(tmp_path: Path) -> None:
-    path = put(tmp_path, root=ONE)
+def test_truncated_file_is_an_error_and_never_read_as_empty(tmp_path: Path) -> None:
+    path = put(tmp_path, root=SECRET)
     data = path.read_bytes()
     for length in range(len(data) - 1):
         path.write_bytes(data[:length])
         with pytest.raises(SecretsError):
             store(tmp_path).read("etcd")
-    path.write_bytes(data[:-1])  # an editor's doing; nothing of the secrets is missing
-    assert store(tmp_path).read("etcd") == {"root": ONE}
+    path.write_bytes(data[:-1])  # an editor may strip the final newline; no secret data is lost
+    assert store(tmp_path).read("etcd") == {"root": SECRET}
 
 
 @pytest.mark.parametrize("salt", ["", "pepper"])
-def test_wrong_password(tmp_path: Path, monkeypatch: pytest.MonkeyPatch, salt: str) -> None:
+def test_wrong_vault_password_fails_reads_and_writes(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, salt: str
+) -> None:
     monkeypatch.setenv("ANSIBLE_VAULT_ENCRYPT_SALT", salt)
-    path = put(tmp_path, root=ONE)
+    path = put(tmp_path, root=SECRET)
     before = path.read_bytes()
     wrong = store(tmp_path, "open barley")
     with pytest.raises(SecretsError, match="none of the vault passwords opens it"):
         wrong.read("etcd")
-    with pytest.raises(SecretsError, match="none of the vault passwords opens it"), wrong.transaction("etcd") as held:
-        held["other"] = ONE
+    with (
+        pytest.raises(SecretsError, match="none of the vault passwords opens it"),
+        wrong.transaction("etcd") as entries,
+    ):
+        entries["other"] = SECRET
     assert path.read_bytes() == before
 
 
-def test_no_password(tmp_path: Path) -> None:
-    put(tmp_path, root=ONE)
-    without = store(tmp_path, None)
+def test_missing_vault_password_fails_reads_and_writes(tmp_path: Path) -> None:
+    put(tmp_path, root=SECRET)
+    no_password = store(tmp_path, None)
     with pytest.raises(SecretsError, match="there is no vault password; give --vault-password-file"):
-        without.read("etcd")
-    with pytest.raises(SecretsError, match="there is no vault password"), without.transaction("new") as held:
-        held["root"] = ONE
+        no_password.read("etcd")
+    with pytest.raises(SecretsError, match="there is no vault password"), no_password.transaction("new") as entries:
+        entries["root"] = SECRET
     assert not (tmp_path / "new.yml").exists()
 
 
-def test_password_file_comes_before_the_passwords_of_the_run(tmp_path: Path) -> None:
+def test_password_file_takes_precedence_over_the_runs_passwords(tmp_path: Path) -> None:
     directory, password = tmp_path / "secrets", tmp_path / "password"
     password.write_text("#!/bin/sh\necho mine\n")
     password.chmod(0o700)
     loader = DataLoader()
     loader.set_vault_secrets([("prod", VaultSecret(b"of the run"))])
     both = VaultFiles(directory, Passwords(loader, str(password)))
-    with both.transaction("etcd") as held:
-        held["root"] = ONE
-    assert store(directory, "mine").read("etcd") == {"root": ONE}
+    with both.transaction("etcd") as entries:
+        entries["root"] = SECRET
+    assert store(directory, "mine").read("etcd") == {"root": SECRET}
     with pytest.raises(SecretsError, match=r"secrets_vault_password_file: .*not found"):
         Passwords(loader, str(tmp_path / "none")).library(directory)
 
 
-def test_a_file_keeps_the_password_that_opened_it(tmp_path: Path) -> None:
+def test_file_is_reencrypted_with_the_password_that_decrypted_it(tmp_path: Path) -> None:
     loader = DataLoader()
     loader.set_vault_secrets([("prod", VaultSecret(b"of prod"))])
-    labelled = VaultFiles(tmp_path, Passwords(loader))
-    with labelled.transaction("etcd") as held:
-        held["root"] = ONE
+    labeled = VaultFiles(tmp_path, Passwords(loader))
+    with labeled.transaction("etcd") as entries:
+        entries["root"] = SECRET
     loader.set_vault_secrets([("first", VaultSecret(b"another")), ("prod", VaultSecret(b"of prod"))])
-    with VaultFiles(tmp_path, Passwords(loader)).transaction("etcd") as held:
-        held["second"] = ONE
+    with VaultFiles(tmp_path, Passwords(loader)).transaction("etcd") as entries:
+        entries["second"] = SECRET
     assert (tmp_path / "etcd.yml").read_bytes().startswith(b"$ANSIBLE_VAULT;1.2;AES256;prod\n")
     assert store(tmp_path, "of prod").read("etcd").keys() == {"root", "second"}
 
 
-def several(directory: Path, *identities: str) -> VaultFiles:
+def store_with_vault_ids(directory: Path, *identities: str) -> VaultFiles:
     loader = DataLoader()
     loader.set_vault_secrets([(identity, VaultSecret(f"of {identity}".encode())) for identity in identities])
     return VaultFiles(directory, Passwords(loader))
 
 
-def test_a_new_file_has_the_vault_id_of_the_others(tmp_path: Path) -> None:
-    both = several(tmp_path, "dev", "prod")
+def test_new_file_uses_the_vault_id_of_existing_files(tmp_path: Path) -> None:
+    both = store_with_vault_ids(tmp_path, "dev", "prod")
     with pytest.raises(SecretsError, match="the vault ids dev, prod could encrypt it"), both.transaction("etcd"):
         pass
-    with several(tmp_path, "prod").transaction("etcd") as held:
-        held["root"] = ONE
-    with several(tmp_path, "dev", "prod").transaction("redis") as held:
-        held["root"] = ONE
+    with store_with_vault_ids(tmp_path, "prod").transaction("etcd") as entries:
+        entries["root"] = SECRET
+    with store_with_vault_ids(tmp_path, "dev", "prod").transaction("redis") as entries:
+        entries["root"] = SECRET
     assert (tmp_path / "redis.yml").read_bytes().startswith(b"$ANSIBLE_VAULT;1.2;AES256;prod\n")
 
 
 def test_a_file_keeps_its_vault_id(tmp_path: Path) -> None:
-    """Whichever id the password has that opens it, as `ansible-vault edit` does."""
-    with several(tmp_path, "prod").transaction("etcd") as held:
-        held["root"] = ONE
-    with store(tmp_path, "of prod").transaction("etcd") as held:
-        held["second"] = ONE
+    """The vault ID of the password that decrypts the file does not matter, as with `ansible-vault edit`."""
+    with store_with_vault_ids(tmp_path, "prod").transaction("etcd") as entries:
+        entries["root"] = SECRET
+    with store(tmp_path, "of prod").transaction("etcd") as entries:
+        entries["second"] = SECRET
     assert (tmp_path / "etcd.yml").read_bytes().startswith(b"$ANSIBLE_VAULT;1.2;AES256;prod\n")
 
 
 def _add(directory: Path, names: list[str]) -> None:
     for name in names:
-        with store(directory, lock_wait=60).transaction("etcd") as held:
-            held[name] = ONE
+        with store(directory, lock_wait=60).transaction("etcd") as entries:
+            entries[name] = SECRET
 
 
-def test_two_writers_lose_nothing(tmp_path: Path) -> None:
+def test_concurrent_writers_lose_no_updates(tmp_path: Path) -> None:
     context = multiprocessing.get_context("spawn")
     names = [[f"{letter}{number}" for number in range(15)] for letter in "ab"]
     writers = [context.Process(target=_add, args=(tmp_path, part)) for part in names]
@@ -245,8 +252,8 @@ with store.transaction("etcd") as held:
 """
 
 
-def hold(directory: Path, step: str) -> subprocess.Popen[str]:
-    """Start a writer that stops at a step of its transaction, and wait until it is there."""
+def start_paused_writer(directory: Path, step: str) -> subprocess.Popen[str]:
+    """Start a writer that pauses at a step of its transaction, and wait until it reaches that step."""
     environment = {**os.environ, "PYTHONPATH": os.pathsep.join(path for path in sys.path if path)}
     process = subprocess.Popen(
         [sys.executable, "-c", HOLD, str(directory), step], stdout=subprocess.PIPE, text=True, env=environment
@@ -256,17 +263,17 @@ def hold(directory: Path, step: str) -> subprocess.Popen[str]:
     return process
 
 
-def test_a_held_lock_names_its_holder(tmp_path: Path) -> None:
-    path = put(tmp_path, root=ONE)
+def test_lock_timeout_names_the_lock_holder(tmp_path: Path) -> None:
+    path = put(tmp_path, root=SECRET)
     before = path.read_bytes()
-    holder = hold(tmp_path, "block")
+    holder = start_paused_writer(tmp_path, "block")
     try:
         start = time.monotonic()
-        said = rf"another run is writing secrets \(process {holder.pid} on {re.escape(os.uname().nodename)}\)"
-        with pytest.raises(SecretsError, match=said), store(tmp_path, lock_wait=0.3).transaction("etcd") as held:
-            held["third"] = ONE
+        message = rf"another run is writing secrets \(process {holder.pid} on {re.escape(os.uname().nodename)}\)"
+        with pytest.raises(SecretsError, match=message), store(tmp_path, lock_wait=0.3).transaction("etcd") as entries:
+            entries["third"] = SECRET
         assert 0.3 <= time.monotonic() - start < 5
-        assert store(tmp_path).read("etcd") == {"root": ONE}  # readers never wait
+        assert store(tmp_path).read("etcd") == {"root": SECRET}  # readers never wait
     finally:
         holder.kill()
         holder.wait()
@@ -274,60 +281,60 @@ def test_a_held_lock_names_its_holder(tmp_path: Path) -> None:
 
 
 @pytest.mark.parametrize("step", ["block", "sync", "rename"])
-def test_kill_in_the_middle_leaves_the_old_file(tmp_path: Path, step: str) -> None:
-    path = put(tmp_path, root=ONE)
+def test_kill_during_a_transaction_leaves_the_old_file(tmp_path: Path, step: str) -> None:
+    path = put(tmp_path, root=SECRET)
     before = path.read_bytes()
-    writer = hold(tmp_path, step)
+    writer = start_paused_writer(tmp_path, step)
     writer.send_signal(signal.SIGKILL)
     writer.wait()
     assert path.read_bytes() == before
     leftovers = list(tmp_path.glob(".etcd.yml.*.tmp"))
     assert len(leftovers) == (0 if step == "block" else 1)
     assert all(b"new" not in leftover.read_bytes() for leftover in leftovers)
-    put(tmp_path, second=ONE)  # the next writer gets the lock at once and clears up
-    assert store(tmp_path).read("etcd") == {"root": ONE, "second": ONE}
+    put(tmp_path, second=SECRET)  # the next writer gets the lock immediately and cleans up
+    assert store(tmp_path).read("etcd") == {"root": SECRET, "second": SECRET}
     assert sorted(file.name for file in tmp_path.iterdir()) == [".lock", "etcd.yml"]
 
 
 def test_full_disk_leaves_the_old_file(tmp_path: Path) -> None:
-    """A limit on the size of files stands for the disk here; tests/integration/pki has a full file system."""
-    path = put(tmp_path, root=ONE)
+    """A file size limit simulates the full disk; tests/integration/pki uses a real full file system."""
+    path = put(tmp_path, root=SECRET)
     before = path.read_bytes()
     program = (
         "import resource, signal, sys; signal.signal(signal.SIGXFSZ, signal.SIG_IGN); "
         "resource.setrlimit(resource.RLIMIT_FSIZE, (100, 100)); exec(sys.argv.pop(3))"
     )
     environment = {**os.environ, "PYTHONPATH": os.pathsep.join(path for path in sys.path if path)}
-    done = subprocess.run(
+    result = subprocess.run(
         [sys.executable, "-c", program, str(tmp_path), "none", HOLD],
         capture_output=True,
         text=True,
         env=environment,
         check=False,
     )
-    assert done.returncode != 0
-    assert "can't be written, what was there is unchanged" in done.stderr
+    assert result.returncode != 0
+    assert "can't be written, what was there is unchanged" in result.stderr
     assert path.read_bytes() == before
     assert sorted(file.name for file in tmp_path.iterdir()) == [".lock", "etcd.yml"]
 
 
-def test_a_directory_that_cant_be_made(tmp_path: Path) -> None:
+def test_transaction_fails_if_the_directory_cannot_be_created(tmp_path: Path) -> None:
     (tmp_path / "file").write_text("")
     with pytest.raises(SecretsError, match="can't be changed: "), store(tmp_path / "file" / "x").transaction("etcd"):
         pass
 
 
 def test_a_file_is_decrypted_once(tmp_path: Path) -> None:
-    put(tmp_path, root=ONE)
-    assert store(tmp_path).read("etcd") == {"root": ONE}
-    assert store(tmp_path, None).read("etcd") == {"root": ONE}  # from the cache: no password is asked for
-    put(tmp_path, root=ONE, second=ONE)
+    put(tmp_path, root=SECRET)
+    assert store(tmp_path).read("etcd") == {"root": SECRET}
+    assert store(tmp_path, None).read("etcd") == {"root": SECRET}  # from the cache: no password is needed
+    put(tmp_path, root=SECRET, second=SECRET)
     assert store(tmp_path).read("etcd").keys() == {"root", "second"}
 
 
-def test_owners_and_their_removal(tmp_path: Path) -> None:
+def test_owners_are_listed_and_removal_is_idempotent(tmp_path: Path) -> None:
     assert store(tmp_path / "none").owners() == []
-    put(tmp_path, root=ONE)
+    put(tmp_path, root=SECRET)
     (tmp_path / "Odd Name.yml").write_text("not ours")
     assert store(tmp_path).owners() == ["etcd"]
     store(tmp_path).remove("etcd")

@@ -15,7 +15,7 @@ from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets import 
 from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.model import SecretsError
 from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.vault_kv import Settings, VaultKV
 from tests.kv import store
-from tests.kv.contract import *  # noqa: F403 - its tests run here against the stand-in
+from tests.kv.contract import *  # noqa: F403 - runs the contract tests against the fake server
 from tests.kv.contract import ONE, put, refused
 from tests.kv.fake import FakeKV
 
@@ -29,31 +29,34 @@ def server(tmp_path: Path) -> Iterator[FakeKV]:
     fake.stop()
 
 
-@pytest.mark.parametrize(("lose", "kept"), [("before", False), ("after", True)])
-def test_a_write_without_an_answer(server: FakeKV, lose: str, kept: bool) -> None:
+@pytest.mark.parametrize(("lose", "stored"), [("before", False), ("after", True)])
+def test_write_without_a_response_fails_only_if_it_was_not_stored(server: FakeKV, lose: str, stored: bool) -> None:
     put(server, root=ONE)
-    run = store(server)
-    said = ""
+    backend = store(server)
+    message = ""
     try:
-        with run.transaction("etcd") as held:
-            held["new"] = ONE
+        with backend.transaction("etcd") as secrets:
+            secrets["new"] = ONE
             server.lose = lose
     except SecretsError as error:
-        said = str(error)
-    assert said == "" if kept else said.endswith("Nothing was written; run again")
-    assert ("new" in store(server).read("etcd")) == kept
+        message = str(error)
+    assert message == "" if stored else message.endswith("Nothing was written; run again")
+    assert ("new" in store(server).read("etcd")) == stored
 
 
-def test_a_server_whose_disk_is_full(server: FakeKV) -> None:
+def test_full_server_disk_fails_the_write_and_keeps_the_old_state(server: FakeKV) -> None:
     put(server, root=ONE)
     server.fail = 500
-    with refused("no space left on device. Nothing was written; run again"), store(server).transaction("etcd") as held:
-        held["new"] = ONE
+    with (
+        refused("no space left on device. Nothing was written; run again"),
+        store(server).transaction("etcd") as secrets,
+    ):
+        secrets["new"] = ONE
     assert store(server).read("etcd") == {"root": ONE}
 
 
 @pytest.mark.parametrize(
-    ("content", "said"),
+    ("content", "message"),
     [
         ({"root": "hunter2"}, "etcd at https://127.0.0.1:"),
         ({"root": {"created": "hunter2"}}, "root.current: has to be a text that is not empty"),
@@ -61,15 +64,15 @@ def test_a_server_whose_disk_is_full(server: FakeKV) -> None:
         ("hunter2", "the answer is none of a key-value engine of version 2"),
     ],
 )
-def test_an_entry_that_somebody_spoiled(server: FakeKV, content: Any, said: str) -> None:
+def test_corrupt_entry_is_rejected_without_showing_its_value(server: FakeKV, content: Any, message: str) -> None:
     server.entries["holdfast/lab/etcd"] = [content]
-    with refused(said) as caught:
+    with refused(message) as caught:
         store(server).read("etcd")
     assert "hunter2" not in str(caught.value)
 
 
 @pytest.mark.parametrize(
-    ("data", "said"),
+    ("data", "message"),
     [
         (None, "secrets_kv: has to be a mapping with url"),
         ({"url": URL, "token": "x"}, "secrets_kv: unknown key 'token'; known are url, path, mount, ca_file, namespace"),
@@ -80,13 +83,13 @@ def test_an_entry_that_somebody_spoiled(server: FakeKV, content: Any, said: str)
         ({"url": URL, "mount": 1}, "secrets_kv.mount: has to be a text"),
     ],
 )
-def test_mistakes_in_the_settings(data: Any, said: str) -> None:
-    with refused(said):
+def test_invalid_kv_settings_are_rejected(data: Any, message: str) -> None:
+    with refused(message):
         Settings.of(data, "lab")
 
 
 @pytest.mark.parametrize("host", ["127.0.0.1", "localhost"])
-def test_no_proxy_hears_what_goes_to_this_machine(monkeypatch: pytest.MonkeyPatch, host: str) -> None:
+def test_loopback_requests_bypass_the_proxy(monkeypatch: pytest.MonkeyPatch, host: str) -> None:
     """The proxy would get the token in clear text."""
     with socket.create_server(("127.0.0.1", 0)) as proxy, socket.create_server(("127.0.0.1", 0)) as vault:
         for name in ("http_proxy", "https_proxy", "all_proxy"):
@@ -95,17 +98,17 @@ def test_no_proxy_hears_what_goes_to_this_machine(monkeypatch: pytest.MonkeyPatc
         settings = Settings.of({"url": f"http://{host}:{vault.getsockname()[1]}"}, "lab")
         with refused("does not answer"):
             VaultKV(settings, {"VAULT_TOKEN": "hunter2"}).read("etcd")
-        asked, _, _ = select.select([proxy, vault], [], [], 0)
-        assert asked == [vault]
+        contacted, _, _ = select.select([proxy, vault], [], [], 0)
+        assert contacted == [vault]
 
 
-def test_the_settings_defaults() -> None:
+def test_kv_settings_have_defaults_and_allow_http_on_loopback() -> None:
     assert Settings.of({"url": URL}, "north") == Settings(url=URL, path="holdfast/north", mount="secret")
     assert Settings.of({"url": "http://127.0.0.1:8100"}, "north").url == "http://127.0.0.1:8100"
 
 
 @pytest.mark.parametrize(
-    ("text", "mode", "said"),
+    ("text", "mode", "message"),
     [
         ("token: hunter2", 0o640, "others can read it (mode 640); chmod 600"),
         ("token: [hunter2", 0o600, "is no valid YAML"),
@@ -114,28 +117,30 @@ def test_the_settings_defaults() -> None:
         (None, 0, "can't be read: No such file or directory"),
     ],
 )
-def test_mistakes_in_the_credentials(tmp_path: Path, text: str | None, mode: int, said: str) -> None:
+def test_invalid_credentials_file_is_rejected_without_showing_values(
+    tmp_path: Path, text: str | None, mode: int, message: str
+) -> None:
     file = tmp_path / "credentials"
     if text is not None:
         file.write_text(text)
         file.chmod(mode)
-    with refused(said) as caught:
+    with refused(message) as caught:
         VaultKV(Settings.of({"url": URL, "credentials_file": str(file)}, "lab"), {}).owners()
     assert "hunter2" not in str(caught.value)
 
 
-def test_the_namespace_is_asked_for(server: FakeKV) -> None:
+def test_namespace_is_sent_to_the_server(server: FakeKV) -> None:
     assert store(server, namespace="team").owners() == []
     assert server.namespaces == {"team"}
 
 
 @pytest.mark.parametrize("environment", [{}, {"VAULT_ROLE_ID": "x"}, {"VAULT_TOKEN": ""}])
-def test_no_credentials(environment: dict[str, str]) -> None:
+def test_missing_credentials_error_names_the_settings_to_use(environment: dict[str, str]) -> None:
     with refused("there are no credentials; set secrets_kv.credentials_file, or VAULT_TOKEN, or VAULT_ROLE_ID and"):
         VaultKV(Settings.of({"url": URL}, "lab"), environment).read("etcd")
 
 
-def test_without_the_library(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_missing_hvac_library_error_suggests_pip_install(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(vault_kv, "HVAC_PROBLEM", "No module named 'hvac'")
     with refused("secrets_backend: kv needs the Python library hvac: No module named 'hvac'; pip install hvac"):
         VaultKV(Settings.of({"url": URL}, "lab"), {"VAULT_TOKEN": "x"}).read("etcd")

@@ -13,7 +13,7 @@ from ansible_collections.holdfast.platform.plugins.plugin_utils._ssh.deploy_key 
 OLD, NEW, OTHER = (ssh_private_key(bytes([number]) * 32) for number in range(3))
 
 
-def test_the_file_follows_the_versions_and_is_its_owners(tmp_path: Path) -> None:
+def test_key_file_holds_the_current_version_with_mode_0600(tmp_path: Path) -> None:
     file = tmp_path / "key"
     assert write(file, Secret(OLD, ""), check=True)
     assert not file.exists()
@@ -29,7 +29,7 @@ def test_the_file_follows_the_versions_and_is_its_owners(tmp_path: Path) -> None
 
 
 @pytest.mark.parametrize("text", [OTHER, "not a key\n"])
-def test_a_file_of_somebody_elses_is_left_alone(tmp_path: Path, text: str) -> None:
+def test_file_with_unrelated_content_is_not_overwritten(tmp_path: Path, text: str) -> None:
     file = tmp_path / "key"
     file.write_text(text)
     with pytest.raises(DeployKeyError, match="holds another key than base/deploy_key"):
@@ -43,25 +43,25 @@ ANOTHER = OFFERED + "debug1: Server accepts key: /root/.ssh/id_rsa RSA SHA256:y\
 
 
 @pytest.mark.parametrize(
-    ("status", "said", "taken"),
+    ("status", "output", "accepted"),
     [
         (0, ACCEPTED, True),
         (255, f"{OFFERED}deploy@10.77.1.11: Permission denied (publickey).\n", False),
         (0, ANOTHER, False),
     ],
 )
-def test_what_a_login_tells_of_the_key(status: int, said: str, taken: bool) -> None:
-    assert judge("/tmp/k", status, said) is taken
+def test_key_acceptance_is_read_from_ssh_debug_output(status: int, output: str, accepted: bool) -> None:
+    assert judge("/tmp/k", status, output) is accepted
 
 
 @pytest.mark.parametrize(
-    ("status", "said"),
+    ("status", "output"),
     [
         (255, "ssh: connect to host 10.77.1.11 port 22: Connection refused\n"),
         (255, f"{ACCEPTED}Connection closed by 10.77.1.11 port 22\n"),
         (255, "Host key verification failed.\n"),
     ],
 )
-def test_a_login_that_tells_nothing_proves_nothing(status: int, said: str) -> None:
+def test_inconclusive_ssh_login_raises_an_error(status: int, output: str) -> None:
     with pytest.raises(DeployKeyError, match="ssh ended with 255 and said"):
-        judge("/tmp/k", status, said)
+        judge("/tmp/k", status, output)

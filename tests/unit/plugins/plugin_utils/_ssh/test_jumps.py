@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Which hosts SSH leads through, from arguments as people write them and from files of ssh."""
+"""Detection of SSH jump hosts, from command-line arguments and from ssh configuration files."""
 
 from __future__ import annotations
 
@@ -26,7 +26,7 @@ from ansible_collections.holdfast.platform.plugins.plugin_utils._ssh.jumps impor
         ("-oProxyCommand='ssh bastion nc %h %p'", {"bastion"}),
     ],
 )
-def test_named(text: str, hosts: set[str]) -> None:
+def test_jump_hosts_are_parsed_from_ssh_arguments(text: str, hosts: set[str]) -> None:
     assert named(text) & {"bastion", "10.0.0.1", "fd00::1"} == hosts
 
 
@@ -40,13 +40,13 @@ Host gate
 """
 
 
-def test_the_way_through_files_of_ssh(tmp_path: Path) -> None:
+def test_chained_jump_hosts_are_resolved_from_ssh_config(tmp_path: Path) -> None:
     config = tmp_path / "config"
     config.write_text(CONFIG, encoding="utf-8")
 
-    def ask(argv: list[str]) -> str:
+    def effective_config(argv: list[str]) -> str:
         return effective([argv[0], "-F", str(config), *argv[1:]])
 
-    found = way([["ssh", "inner"], ["ssh", "other"]], ask)
-    assert {"gate", "10.0.1.11", "outer.example.org"} <= found
-    assert not {"inner", "10.0.2.11", "other"} & found
+    jump_hosts = way([["ssh", "inner"], ["ssh", "other"]], effective_config)
+    assert {"gate", "10.0.1.11", "outer.example.org"} <= jump_hosts
+    assert not {"inner", "10.0.2.11", "other"} & jump_hosts

@@ -21,24 +21,32 @@ BOTH = [OLD, NEW, RSA]
 @pytest.mark.parametrize(
     ("text", "expected"),
     [
-        pytest.param(f"a,10.0.0.1 {OLD} comment\n", f"a,10.0.0.1 {NEW}\n", id="the same names, no other type"),
-        pytest.param(f"|1|salt=|hash= {OLD}\n[a]:22 {OLD}\n", f"|1|salt=|hash= {NEW}\n[a]:22 {NEW}\n", id="hashed"),
-        pytest.param(f"a {OLD}\na {NEW}\n", "", id="known"),
-        pytest.param(f"b {OTHER}\n# a {OLD}\n\n@revoked a {OLD}\n@cert-authority * {OLD}\n", "", id="nothing of it"),
+        pytest.param(f"a,10.0.0.1 {OLD} comment\n", f"a,10.0.0.1 {NEW}\n", id="same names, same key type only"),
+        pytest.param(
+            f"|1|salt=|hash= {OLD}\n[a]:22 {OLD}\n",
+            f"|1|salt=|hash= {NEW}\n[a]:22 {NEW}\n",
+            id="hashed and bracketed names",
+        ),
+        pytest.param(f"a {OLD}\na {NEW}\n", "", id="already known"),
+        pytest.param(
+            f"b {OTHER}\n# a {OLD}\n\n@revoked a {OLD}\n@cert-authority * {OLD}\n",
+            "",
+            id="other hosts, comments and markers",
+        ),
     ],
 )
-def test_who_knows_one_key_learns_the_other(text: str, expected: str) -> None:
+def test_new_key_is_added_for_names_that_have_the_old_key(text: str, expected: str) -> None:
     assert learned(text, BOTH) == expected
     assert learned(text + expected, BOTH) == ""
 
 
-def test_what_is_over_goes_and_all_else_stays() -> None:
+def test_only_the_superseded_key_is_removed() -> None:
     text = f"# mine\na {OLD}\nb {OTHER}\na {RSA}\nc {OLD}\n@revoked a {OLD}\na {NEW} comment\nz {OTHER}"
     assert forgotten(text, [NEW]) == text.replace(f"\na {OLD}", "", 1)
     assert forgotten("", [NEW]) == ""
 
 
-def test_a_file_keeps_its_mode_and_gets_whole_lines(tmp_path: Path) -> None:
+def test_known_hosts_updates_keep_the_mode_and_write_complete_lines(tmp_path: Path) -> None:
     file = tmp_path / "known_hosts"
     file.write_text(f"a {OLD}")
     file.chmod(0o640)
