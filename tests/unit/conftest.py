@@ -11,7 +11,7 @@ from pathlib import Path
 
 import pytest
 
-#: The running test, with its fixtures, unless it has the mark.
+#: The current test, including while its fixtures are set up, unless it is marked `ansible`.
 unmarked = []
 
 

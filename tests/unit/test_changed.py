@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Which scenarios a change concerns, in a checkout of a few lines."""
+"""Which scenarios a change affects, tested on a minimal fake checkout."""
 
 from __future__ import annotations
 
@@ -60,40 +60,40 @@ ALL = ["cache", "queue", "whole"]
 @pytest.mark.parametrize(
     ("changed", "scenarios"),
     [
-        pytest.param("roles/queue/tasks/main.yml", ["queue"], id="a role"),
-        pytest.param("roles/queue/files/gone", ["queue"], id="a file that is gone"),
-        pytest.param("roles/cache/tasks/main.yml", ALL, id="what others come after"),
-        pytest.param("roles/idle/tasks/main.yml", [], id="a role that no scenario has"),
-        pytest.param("roles/ground/tasks/main.yml", ALL, id="what is everywhere"),
-        pytest.param("roles/cache/README.md", [], id="a page"),
-        pytest.param("roles/cache/meta/service.yml", ALL, id="a descriptor where the service is"),
-        pytest.param("roles/queue/meta/service.yml", ["queue"], id="a descriptor elsewhere"),
+        pytest.param("roles/queue/tasks/main.yml", ["queue"], id="role"),
+        pytest.param("roles/queue/files/gone", ["queue"], id="deleted file"),
+        pytest.param("roles/cache/tasks/main.yml", ALL, id="role that others depend on"),
+        pytest.param("roles/idle/tasks/main.yml", [], id="role in no scenario"),
+        pytest.param("roles/ground/tasks/main.yml", ALL, id="role that runs on every host"),
+        pytest.param("roles/cache/README.md", [], id="role README"),
+        pytest.param("roles/cache/meta/service.yml", ALL, id="descriptor of a service in the default lab"),
+        pytest.param("roles/queue/meta/service.yml", ["queue"], id="descriptor of a service in another site"),
         pytest.param(
-            "plugins/modules/queue_state.py", ["queue"], id="a module of a playbook, and of another's examples"
+            "plugins/modules/queue_state.py", ["queue"], id="module used by a playbook and in another's examples"
         ),
-        pytest.param("plugins/module_utils/_cache.py", ALL, id="what a module imports"),
-        pytest.param("plugins/module_utils/_cache/wire.py", ALL, id="a program that a role lays down"),
-        pytest.param("plugins/lookup/queue.py", ["queue"], id="a lookup"),
-        pytest.param("plugins/filter/short.py", ["queue"], id="a filter"),
-        pytest.param("plugins/plugin_utils/_columns.py", ALL, id="a part of the callback"),
-        pytest.param("playbooks/drain.yml", ["queue"], id="a playbook that a test runs"),
-        pytest.param("playbooks/parts/main.yml.j2", ["whole"], id="the text of plays"),
-        pytest.param("roles/_common/tasks/recorded.yml", ["whole"], id="shared steps"),
-        pytest.param("inventories/other/group_vars/all.yml", ["queue"], id="an inventory"),
-        pytest.param("molecule/cache/tests/test_new.py", ["cache"], id="a scenario's test"),
-        pytest.param("tests/waiting.py", ["queue"], id="what tests import"),
-        pytest.param("molecule/shared/fresh.yml", ALL, id="what scenarios share"),
-        pytest.param("ansible.cfg", ALL, id="settings"),
-        pytest.param("tests/lab/image/Dockerfile", ALL, id="the lab"),
+        pytest.param("plugins/module_utils/_cache.py", ALL, id="module_utils imported by a module"),
+        pytest.param("plugins/module_utils/_cache/wire.py", ALL, id="script that a role installs"),
+        pytest.param("plugins/lookup/queue.py", ["queue"], id="lookup plugin"),
+        pytest.param("plugins/filter/short.py", ["queue"], id="filter plugin"),
+        pytest.param("plugins/plugin_utils/_columns.py", ALL, id="import of the callback plugin"),
+        pytest.param("playbooks/drain.yml", ["queue"], id="playbook that a test runs"),
+        pytest.param("playbooks/parts/main.yml.j2", ["whole"], id="play template"),
+        pytest.param("roles/_common/tasks/recorded.yml", ["whole"], id="shared tasks"),
+        pytest.param("inventories/other/group_vars/all.yml", ["queue"], id="inventory"),
+        pytest.param("molecule/cache/tests/test_new.py", ["cache"], id="scenario test"),
+        pytest.param("tests/waiting.py", ["queue"], id="helper imported by tests"),
+        pytest.param("molecule/shared/fresh.yml", ALL, id="shared scenario file"),
+        pytest.param("ansible.cfg", ALL, id="Ansible configuration"),
+        pytest.param("tests/lab/image/Dockerfile", ALL, id="lab image"),
         pytest.param("docs/site.md", [], id="docs"),
-        pytest.param("tests/unit/test_changed.py", [], id="a unit test"),
+        pytest.param("tests/unit/test_changed.py", [], id="unit test"),
     ],
 )
-def test_a_change_concerns(changed: str, scenarios: list[str]) -> None:
+def test_change_selects_the_affected_scenarios(changed: str, scenarios: list[str]) -> None:
     assert list(concerned([changed], FILES).scenarios) == scenarios
 
 
-def test_the_reason_is_the_shortest_way() -> None:
+def test_selection_reason_is_the_shortest_dependency_path() -> None:
     changed = ["plugins/module_utils/_cache.py", "docs/site.md"]
     assert concerned(changed, FILES).scenarios["cache"] == (
         "plugins/module_utils/_cache.py, used by plugins/modules/cache_state.py, roles/cache"
@@ -106,19 +106,23 @@ def test_the_reason_is_the_shortest_way() -> None:
     ("changed", "tests"),
     [
         pytest.param("tests/integration/test_deploy.py", ["test_deploy.py"], id="the test itself"),
-        pytest.param("roles/cache/tasks/main.yml", ["test_deploy.py"], id="a role of the site that it deploys"),
-        pytest.param("roles/queue/tasks/main.yml", [], id="a role of another site"),
-        pytest.param("tests/integration/queue/play.yml", ["queue/test_queue.py"], id="a file beside it"),
-        pytest.param("plugins/modules/queue_state.py", ["queue/test_queue.py"], id="a module that this file calls"),
+        pytest.param("roles/cache/tasks/main.yml", ["test_deploy.py"], id="role of the deployed site"),
+        pytest.param("roles/queue/tasks/main.yml", [], id="role of another site"),
+        pytest.param("tests/integration/queue/play.yml", ["queue/test_queue.py"], id="file in the test directory"),
+        pytest.param(
+            "plugins/modules/queue_state.py",
+            ["queue/test_queue.py"],
+            id="module called by a file in the test directory",
+        ),
         pytest.param("tests/integration/conftest.py", ["queue/test_queue.py", "test_deploy.py"], id="shared fixtures"),
-        pytest.param("molecule/shared/fresh.yml", [], id="what only scenarios use"),
+        pytest.param("molecule/shared/fresh.yml", [], id="file used only by scenarios"),
     ],
 )
 def test_a_change_selects_integration_tests(changed: str, tests: list[str]) -> None:
     assert list(concerned([changed], FILES).integration) == [f"tests/integration/{test}" for test in tests]
 
 
-def test_the_listing_has_durations_and_their_sum(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_listing_shows_scenario_durations_and_their_total(monkeypatch: pytest.MonkeyPatch) -> None:
     known = {"cache": Scenario("cache", 7), "queue": Scenario("queue"), "whole": Scenario("whole", 12)}
     monkeypatch.setattr("tests.scenarios.load", lambda: known)
     assert list(explain(Concerned(dict.fromkeys(known, "a.yml"), {"test_x.py": "b.py"}))) == [
@@ -130,6 +134,6 @@ def test_the_listing_has_durations_and_their_sum(monkeypatch: pytest.MonkeyPatch
     ]
 
 
-def test_an_unknown_revision_is_named(capsys: pytest.CaptureFixture[str]) -> None:
+def test_error_names_the_unknown_revision(capsys: pytest.CaptureFixture[str]) -> None:
     assert main("no-such-revision") == 2
     assert "error: revision no-such-revision: " in capsys.readouterr().err

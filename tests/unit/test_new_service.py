@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A new service keeps the house's rules before anything is filled in."""
+"""A newly scaffolded service follows the collection's conventions before it is edited."""
 
 from __future__ import annotations
 
@@ -16,8 +16,8 @@ from tests.new_service.__main__ import ROOT, main
 
 
 @pytest.mark.ansible
-def test_it_passes_the_house_tests(tmp_path: Path) -> None:
-    """In a copy of the checkout, as the tests look at all that is there; but for those of other roles and of pages."""
+def test_scaffolded_service_passes_the_convention_tests(tmp_path: Path) -> None:
+    """Runs in a copy of the checkout, because the tests scan every file. Tests of other roles and docs are skipped."""
     ls = ["git", "ls-files", "-z", "--cached", "--others", "--exclude-standard"]
     listed = subprocess.run(ls, cwd=ROOT, capture_output=True, text=True, check=True).stdout
     for name in filter(None, listed.split("\0")):
@@ -26,11 +26,11 @@ def test_it_passes_the_house_tests(tmp_path: Path) -> None:
             shutil.copy2(ROOT / name, tmp_path / name, follow_symlinks=False)
     subprocess.run(["git", "init", "--quiet"], cwd=tmp_path, check=True)
     assert main("shop", tmp_path) == 0
-    house = [sys.executable, "-m", "pytest", "-q", "-p", "no:cacheprovider", "tests/unit/house"]
-    done = subprocess.run(
-        [*house, "-k", "shop or not (md or roles)"], cwd=tmp_path, capture_output=True, text=True, check=False
+    command = [sys.executable, "-m", "pytest", "-q", "-p", "no:cacheprovider", "tests/unit/house"]
+    result = subprocess.run(
+        [*command, "-k", "shop or not (md or roles)"], cwd=tmp_path, capture_output=True, text=True, check=False
     )
-    assert done.returncode == 0, done.stdout[-6000:] + done.stderr[-2000:]
+    assert result.returncode == 0, result.stdout[-6000:] + result.stderr[-2000:]
     assert main("shop", tmp_path) == 2
 
 
@@ -52,6 +52,8 @@ def test_it_passes_the_house_tests(tmp_path: Path) -> None:
         ("null", "YAML reads it as None"),
     ],
 )
-def test_a_name_that_can_not_be(name: str, reason: str, capsys: pytest.CaptureFixture[str]) -> None:
+def test_invalid_service_name_is_rejected_with_the_reason(
+    name: str, reason: str, capsys: pytest.CaptureFixture[str]
+) -> None:
     assert main(name) == 2
     assert reason in capsys.readouterr().err

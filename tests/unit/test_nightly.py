@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The jobs of a night, with a `make` that only writes down what it was asked for, and fails where a test says so."""
+"""The nightly jobs, with a fake `make` that records its arguments and fails when a test requests it."""
 
 from __future__ import annotations
 
@@ -19,39 +19,43 @@ case "$*" in *"$FAILS"*) exit 2 ;; esac
 
 
 def nightly(directory: Path, *arguments: str, fails: str = "nothing") -> tuple[int, list[str], str]:
-    """The exit status, what `make` was asked for but for the removal of labs, and the output."""
+    """Return the exit status, the `make` calls except lab teardown, and the output."""
     (directory / "make").write_text(MAKE, encoding="utf-8")
     (directory / "make").chmod(0o755)
     (directory / "asked").touch()
-    own = {"PATH": f"{directory}:{os.environ['PATH']}", "ASKED": str(directory / "asked"), "FAILS": fails}
-    done = subprocess.run(
-        [ROOT / ".ci/nightly", *arguments], env=os.environ | own, capture_output=True, text=True, check=False
+    overrides = {"PATH": f"{directory}:{os.environ['PATH']}", "ASKED": str(directory / "asked"), "FAILS": fails}
+    result = subprocess.run(
+        [ROOT / ".ci/nightly", *arguments], env=os.environ | overrides, capture_output=True, text=True, check=False
     )
-    asked = (directory / "asked").read_text(encoding="utf-8").splitlines()
-    return done.returncode, [line for line in asked if line != "lab-down LAB=nightly"], done.stdout + done.stderr
+    make_calls = (directory / "asked").read_text(encoding="utf-8").splitlines()
+    return (
+        result.returncode,
+        [line for line in make_calls if line != "lab-down LAB=nightly"],
+        result.stdout + result.stderr,
+    )
 
 
 def test_every_scenario_and_every_chaos_service_has_a_job(tmp_path: Path) -> None:
-    status, asked, said = nightly(tmp_path, "--list")
+    status, make_calls, output = nightly(tmp_path, "--list")
     scenarios = {f"scenario-{path.parent.name}" for path in (ROOT / "molecule").glob("*/converge.yml")}
     services = {f"chaos-{name}" for name in ("kubernetes", "postgresql", "redis")}
-    assert (status, asked) == (0, [])
-    assert set(said.split()) >= scenarios | services | {"bench", "pythons"}
-    assert "client" not in said
+    assert (status, make_calls) == (0, [])
+    assert set(output.split()) >= scenarios | services | {"bench", "pythons"}
+    assert "client" not in output
 
 
-def test_a_job_that_fails_stops_no_other_one(tmp_path: Path) -> None:
+def test_failing_job_does_not_stop_the_other_jobs(tmp_path: Path) -> None:
     _, _, listed = nightly(tmp_path, "--list")
-    status, asked, said = nightly(tmp_path, fails="SCENARIO=etcd")
+    status, make_calls, output = nightly(tmp_path, fails="SCENARIO=etcd")
     assert status == 1
-    assert {"molecule SCENARIO=etcd", "molecule SCENARIO=redis", "sanity unit"} <= set(asked)
-    summary = said.splitlines()[-len(listed.split()) :]
+    assert {"molecule SCENARIO=etcd", "molecule SCENARIO=redis", "sanity unit"} <= set(make_calls)
+    summary = output.splitlines()[-len(listed.split()) :]
     assert [line.split()[0] for line in summary] == listed.split()
     assert [line.split()[0] for line in summary if not line.endswith("exit status 0")] == ["scenario-etcd"]
 
 
 @pytest.mark.parametrize(
-    ("job", "asked"),
+    ("job", "make_calls"),
     [
         ("scenario-redis", ["molecule SCENARIO=redis"]),
         (
@@ -69,12 +73,12 @@ def test_a_job_that_fails_stops_no_other_one(tmp_path: Path) -> None:
         ("bench", ["bench LAB=nightly"]),
     ],
 )
-def test_one_job_alone(tmp_path: Path, job: str, asked: list[str]) -> None:
-    assert nightly(tmp_path, job)[:2] == (0, asked)
+def test_single_job_runs_only_its_own_make_targets(tmp_path: Path, job: str, make_calls: list[str]) -> None:
+    assert nightly(tmp_path, job)[:2] == (0, make_calls)
 
 
 @pytest.mark.parametrize("arguments", [["redis"], ["bench", "pythons"], ["scenario-.*"]])
-def test_an_unknown_job_is_refused(tmp_path: Path, arguments: list[str]) -> None:
-    status, asked, said = nightly(tmp_path, *arguments)
-    assert (status, asked) == (2, [])
-    assert "--list names them" in said
+def test_unknown_job_is_rejected(tmp_path: Path, arguments: list[str]) -> None:
+    status, make_calls, output = nightly(tmp_path, *arguments)
+    assert (status, make_calls) == (2, [])
+    assert "--list names them" in output

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What is written of a role's variables, out of its defaults."""
+"""Generating a role's argument specification from its defaults."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ import yaml
 from tests.specs import written
 
 
-def test_a_variable_is_written_once(tmp_path: Path) -> None:
+def test_argument_specs_are_generated_from_defaults_and_comments(tmp_path: Path) -> None:
     files = {
         "defaults/main.yml": """---
 # Ports

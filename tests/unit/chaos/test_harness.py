@@ -26,7 +26,7 @@ CLIENTS = ["app-c1", "data-a1", "data-b1", "data-c1"]
         ("ac", ["data-a1", "data-b1"], None),
     ],
 )
-def test_who_writes_is_neither_in_the_failed_zone_nor_a_victim(
+def test_writer_host_is_outside_the_failed_zones_and_not_a_victim(
     zones: str, victims: list[str], host: str | None
 ) -> None:
     service: Any = SimpleNamespace(name="postgresql", clients=CLIENTS)

@@ -25,11 +25,11 @@ def endpoint(*zones: str, ready: bool = True) -> dict[str, Any]:
         ([{"endpoints": [{"conditions": {"ready": True}}]}], ""),  # requests go to any zone
     ],
 )
-def test_zones_with_a_pod_of_their_own(slices: list[dict[str, Any]], zones: str) -> None:
+def test_served_lists_zones_with_a_ready_hinted_endpoint(slices: list[dict[str, Any]], zones: str) -> None:
     assert served(slices) == set(zones)
 
 
-def test_nodes_that_are_not_ready() -> None:
+def test_not_ready_lists_nodes_with_status_false_or_unknown() -> None:
     nodes = [
         {"metadata": {"name": name}, "status": {"conditions": [{"type": "Ready", "status": status}]}}
         for name, status in (("b", "Unknown"), ("a", "False"), ("c", "True"))

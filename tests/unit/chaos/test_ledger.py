@@ -21,7 +21,7 @@ attempted 4 11.5 1001.5\x20
 acknowledged 4 11."""
 
 
-def test_a_journal_becomes_entries_and_what_was_cut_off_is_indeterminate() -> None:
+def test_journal_is_parsed_and_a_truncated_record_is_indeterminate() -> None:
     assert parse(JOURNAL) == [
         Entry(1, "acknowledged", 10.0, 10.2, 1000.2),
         Entry(2, "failed", 10.1, 10.3, 1000.3, "OperationalError: no one home"),
@@ -30,12 +30,12 @@ def test_a_journal_becomes_entries_and_what_was_cut_off_is_indeterminate() -> No
     ]
 
 
-def test_an_empty_journal() -> None:
+def test_empty_journal_has_no_entries() -> None:
     assert parse("") == []
 
 
 class Client:
-    """Acknowledges, apart from what the tests ask for; hangs for ever on the numbers that hang."""
+    """A fake client that rejects multiples of 5, fails on multiples of 7 and blocks forever on numbers in `hang`."""
 
     hang: frozenset[int] = frozenset()
 
@@ -54,28 +54,28 @@ class Client:
         pass
 
 
-def run(client: type[Client], seconds: float, least: int) -> list[Entry]:
-    """Write until there are so many acknowledged entries, at most that long."""
+def run(client: type[Client], seconds: float, min_acknowledged: int) -> list[Entry]:
+    """Write until `min_acknowledged` writes are acknowledged, for at most `seconds`."""
     journal = io.StringIO()
     writer = Writer(client, journal, rate=200)
     thread = threading.Thread(target=writer.run)
     thread.start()
     end = time.monotonic() + seconds
-    while time.monotonic() < end and journal.getvalue().count("\nacknowledged") < least:
+    while time.monotonic() < end and journal.getvalue().count("\nacknowledged") < min_acknowledged:
         time.sleep(0.05)
     writer.stopped.set()
     thread.join()
     return parse(journal.getvalue())
 
 
-def test_outcomes() -> None:
+def test_writer_records_acknowledged_failed_and_indeterminate_writes() -> None:
     by_number = {entry.number: entry for entry in run(Client, 30, 20)}
     assert by_number[1].outcome == "acknowledged"
     assert (by_number[5].outcome, by_number[5].reason) == ("failed", "ValueError: refused")
     assert (by_number[7].outcome, by_number[7].reason) == ("indeterminate", "OSError: gone in two lines")
 
 
-def test_calls_that_hang_do_not_stop_the_load() -> None:
+def test_hanging_writes_do_not_stop_the_load() -> None:
     class Hanging(Client):
         hang = frozenset(range(1, WORKERS + 1))
 
@@ -84,14 +84,14 @@ def test_calls_that_hang_do_not_stop_the_load() -> None:
     assert sum(entry.outcome == "acknowledged" for entry in entries) >= 10
 
 
-def test_requests_that_all_time_out_are_as_many_as_others() -> None:
-    class Late(Client):
+def test_request_rate_is_sustained_when_all_requests_time_out() -> None:
+    class TimingOut(Client):
         def write(self, number: int) -> None:
             time.sleep(1)
             raise TimeoutError(number)
 
     journal = io.StringIO()
-    writer = Writer(Late, journal, rate=15, workers=Requests.workers)
+    writer = Writer(TimingOut, journal, rate=15, workers=Requests.workers)
     thread = threading.Thread(target=writer.run)
     thread.start()
     time.sleep(4)
@@ -100,11 +100,11 @@ def test_requests_that_all_time_out_are_as_many_as_others() -> None:
     assert journal.getvalue().count("attempted") > 4 * 15 * 0.7
 
 
-def test_a_connection_that_fails_wrote_nothing() -> None:
-    class Absent(Client):
+def test_connection_failure_is_recorded_as_a_failed_write() -> None:
+    class Unreachable(Client):
         def __init__(self) -> None:
             raise ConnectionRefusedError
 
-    entries = run(Absent, 1, 1)
+    entries = run(Unreachable, 1, 1)
     assert entries
     assert {entry.outcome for entry in entries} == {"failed"}

@@ -11,7 +11,7 @@ from tests.chaos.services import load
 from tests.chaos.services.postgresql import PostgreSQL
 
 
-def test_a_seed_decides_the_order_and_the_choices() -> None:
+def test_seed_determines_fault_order_and_random_choices() -> None:
     names = list(PostgreSQL.faults)
     assert command.order(names, 7) == command.order(reversed(names), 7)
     assert sorted(command.order(names, 7)) == sorted(names)
@@ -21,20 +21,20 @@ def test_a_seed_decides_the_order_and_the_choices() -> None:
 
 
 @pytest.mark.parametrize(
-    ("argv", "said"),
+    ("argv", "message"),
     [
         (["--service", "redisqueue"], "SERVICE=redisqueue is unknown; known: consul, elasticsearch, kong"),
         (["--service", "postgresql", "--fault", "flood"], "FAULT=flood is unknown; known: zone-kill"),
     ],
 )
-def test_what_is_unknown_is_refused_with_what_is_known(
-    argv: list[str], said: str, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
+def test_unknown_service_or_fault_is_rejected_with_the_valid_names(
+    argv: list[str], message: str, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
 ) -> None:
     monkeypatch.setattr(command, "running", lambda: None)
     assert command.main(argv) == 2
-    assert said in capsys.readouterr().err
+    assert message in capsys.readouterr().err
 
 
-def test_every_fault_says_what_it_does() -> None:
+def test_every_postgresql_fault_has_a_description() -> None:
     assert load("postgresql", None).name == "postgresql"
     assert all(fault.what for fault in PostgreSQL.faults.values())

@@ -13,17 +13,17 @@ from tests.chaos.services.postgresql import judge_members
 MEMBERS = ["data-a1", "data-b1", "data-c1"]
 
 
-def member(role: str, state: str = "streaming", **more: Any) -> dict[str, Any]:
-    return {"role": role, "state": state, "timeline": 3, "lag": 0, **more}
+def member(role: str, state: str = "streaming", **overrides: Any) -> dict[str, Any]:
+    return {"role": role, "state": state, "timeline": 3, "lag": 0, **overrides}
 
 
 def cluster(**changed: dict[str, Any]) -> dict[str, dict[str, Any]]:
-    good = {"a": member("leader", "running"), "b": member("quorum_standby"), "c": member("quorum_standby")}
-    return {f"data-{name}1": value for name, value in {**good, **changed}.items() if value}
+    healthy = {"a": member("leader", "running"), "b": member("quorum_standby"), "c": member("quorum_standby")}
+    return {f"data-{name}1": value for name, value in {**healthy, **changed}.items() if value}
 
 
 @pytest.mark.parametrize(
-    ("shown", "problem"),
+    ("states", "problem"),
     [
         (cluster(), ""),
         (cluster(b={}), "data-b1 did not join"),
@@ -36,6 +36,6 @@ def cluster(**changed: dict[str, Any]) -> dict[str, dict[str, Any]]:
         (cluster(b=member("replica")), "data-b1 is no synchronous standby yet"),
     ],
 )
-def test_in_sync(shown: dict[str, dict[str, Any]], problem: str) -> None:
-    found = judge_members(shown, MEMBERS)
-    assert (problem in found) if problem else found == ""
+def test_sync_check_reports_patroni_cluster_problems(states: dict[str, dict[str, Any]], problem: str) -> None:
+    verdict = judge_members(states, MEMBERS)
+    assert (problem in verdict) if problem else verdict == ""

@@ -15,7 +15,7 @@ from tests.chaos.web_client import Client
 
 
 class Handler(BaseHTTPRequestHandler):
-    """Answers with the status that the path names, and counts."""
+    """Responds with the status code given in the path, and counts requests."""
 
     asked = 0
 
@@ -25,18 +25,18 @@ class Handler(BaseHTTPRequestHandler):
         self.end_headers()
 
     def log_message(self, *_: object) -> None:
-        """Say nothing."""
+        """Suppress request logging."""
 
 
 @pytest.fixture
 def server() -> Iterator[str]:
-    with HTTPServer(("127.0.0.1", 0), Handler) as serving:
-        threading.Thread(target=serving.serve_forever, daemon=True).start()
-        yield f"http://127.0.0.1:{serving.server_port}"
-        serving.shutdown()
+    with HTTPServer(("127.0.0.1", 0), Handler) as httpd:
+        threading.Thread(target=httpd.serve_forever, daemon=True).start()
+        yield f"http://127.0.0.1:{httpd.server_port}"
+        httpd.shutdown()
 
 
-def test_one_request_each_and_anything_but_200_is_a_failure(server: str) -> None:
+def test_client_sends_one_request_per_write_and_fails_on_503(server: str) -> None:
     before = Handler.asked
     Client({"url": f"{server}/200", "timeout": 5}).write(1)
     with pytest.raises(ConnectionError, match="503 Service Unavailable"):
@@ -44,7 +44,7 @@ def test_one_request_each_and_anything_but_200_is_a_failure(server: str) -> None
     assert Handler.asked - before == 2
 
 
-def test_a_server_that_does_not_answer_is_given_up() -> None:
+def test_client_times_out_on_an_unresponsive_server() -> None:
     with socket.create_server(("127.0.0.1", 0)) as silent:
         client = Client({"url": f"http://127.0.0.1:{silent.getsockname()[1]}/", "timeout": 0.1})
         with pytest.raises(TimeoutError):

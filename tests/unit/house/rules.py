@@ -1,10 +1,10 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The house's rules as functions from files to complaints; an empty list means that all is well.
+"""The collection's conventions, as functions that check files and return violations; an empty list means none.
 
-Each complaint names the file, what is wrong and what would be right. The rules are those of docs/architecture.md
-(the service contract) and docs/development.md (style); ansible-lint, ruff and the sanity tests hold the others.
+Each violation names the file, the problem and the fix. The rules come from docs/architecture.md (the service
+contract) and docs/development.md (style); ansible-lint, ruff and the sanity tests enforce the others.
 """
 
 from __future__ import annotations
@@ -36,7 +36,7 @@ KEYWORDS = frozenset(
     """.split()
 )
 BLOCKS = ("block", "rescue", "always", "tasks", "pre_tasks", "post_tasks", "handlers")
-# Facts that `inject_facts_as_vars = false` takes away; the most common ones.
+# The most common fact variables that `inject_facts_as_vars = false` removes.
 INJECTED = re.compile(
     r"(?<![\w'\"])ansible_(?:distribution\w*|os_family|default_ipv[46]|hostname|fqdn|nodename|memtotal_mb|processor\w*|"
     r"architecture|kernel|service_mgr|mounts|interfaces|all_ipv[46]_addresses|python_version|pkg_mgr)\b"
@@ -44,7 +44,7 @@ INJECTED = re.compile(
 
 
 def load(path: Path) -> Any:
-    """Read a YAML file; None when there is none."""
+    """Read a YAML file; return None if it does not exist."""
     return yaml.load(path.read_text(encoding="utf-8"), Loader=yaml.CSafeLoader) if path.is_file() else None
 
 
@@ -52,59 +52,63 @@ def load(path: Path) -> Any:
 
 
 def contract(role: Path) -> list[str]:
-    """Check one service role: verbs, argument specification, defaults and README belong together."""
+    """Check that a service role's entry points, argument specification, defaults and README are consistent."""
     descriptor = load(role / "meta/service.yml")
     if not isinstance(descriptor, dict):
         return [f"{role}/meta/service.yml: missing; every role is a service and has a descriptor"]
-    complaints = []
+    violations = []
     verbs = set(descriptor.get("verbs", []))
     files = {path.stem for path in (role / "tasks").glob("*.yml")}
-    complaints += [f"{role}/tasks/{verb}.yml: missing; the descriptor lists the verb" for verb in sorted(verbs - files)]
-    complaints += [
+    violations += [f"{role}/tasks/{verb}.yml: missing; the descriptor lists the verb" for verb in sorted(verbs - files)]
+    violations += [
         f"{role}/tasks/{name}.yml: not a verb of the descriptor; steps of a verb belong into a directory below tasks/"
         for name in sorted(files - verbs)
     ]
     specs = (load(role / "meta/argument_specs.yml") or {}).get("argument_specs", {})
-    complaints += [
+    violations += [
         f"{role}/meta/argument_specs.yml: entry points {sorted(specs)}; the descriptor's verbs are {sorted(verbs)}"
         for _ in range(set(specs) != verbs)
     ]
     if "main" in specs:
-        complaints += defaults(role, specs["main"].get("options") or {})
-    complaints += readme(role)
+        violations += defaults(role, specs["main"].get("options") or {})
+    violations += readme(role)
     if (load(role / "meta/main.yml") or {}).get("dependencies"):
-        complaints.append(f"{role}/meta/main.yml: dependencies; no role calls another one, the playbook orders them")
-    return complaints
+        violations.append(f"{role}/meta/main.yml: dependencies; no role calls another one, the playbook orders them")
+    return violations
 
 
 def defaults(role: Path, options: Mapping[str, Mapping[str, Any]]) -> list[str]:
-    """Check that defaults/main.yml and the specification of `main` hold the same keys and the same values."""
+    """Check that defaults/main.yml and the argument specification of `main` have the same keys and values."""
     given = load(role / "defaults/main.yml") or {}
     internal = load(role / "vars/main.yml") or {}
     name, where = role.name, f"{role}/meta/argument_specs.yml"
-    complaints = [f"{where}: {key} is not in defaults/main.yml" for key in sorted(set(options) - set(given))]
-    complaints += [
+    violations = [f"{where}: {key} is not in defaults/main.yml" for key in sorted(set(options) - set(given))]
+    violations += [
         f"{where}: {key} of defaults/main.yml is missing; `make specs` writes it"
         for key in sorted(set(given) - set(options))
     ]
     for key, option in options.items():
-        complaints += [f"{where}: {key} has no {part}" for part in ("type", "description") if part not in option]
+        violations += [f"{where}: {key} has no {part}" for part in ("type", "description") if part not in option]
         default = shown(given.get(key), option, given, role.parent)
         if key in given and option.get("default") != default:
-            complaints.append(f"{where}: {key} says default {option.get('default')!r}; it is {default!r}")
+            violations.append(f"{where}: {key} says default {option.get('default')!r}; it is {default!r}")
         if key in given and default is None and "By default" not in str(option.get("description")):
-            complaints.append(f"{where}: {key} has a computed default; let the description end with 'By default ...'")
-    said = [str(option.get("description")) for option in options.values()]
-    complaints += [f"{where}: two variables have the description '{text}'" for text in {*said} if said.count(text) > 1]
-    complaints += [f"{role}/defaults/main.yml: {k}; inputs are {name}_x" for k in given if not k.startswith(f"{name}_")]
-    complaints += [
+            violations.append(f"{where}: {key} has a computed default; let the description end with 'By default ...'")
+    descriptions = [str(option.get("description")) for option in options.values()]
+    violations += [
+        f"{where}: two variables have the description '{text}'"
+        for text in {*descriptions}
+        if descriptions.count(text) > 1
+    ]
+    violations += [f"{role}/defaults/main.yml: {k}; inputs are {name}_x" for k in given if not k.startswith(f"{name}_")]
+    violations += [
         f"{role}/vars/main.yml: {k}; internals are __{name}_x" for k in internal if not k.startswith(f"__{name}_")
     ]
-    return complaints
+    return violations
 
 
 def readme(role: Path) -> list[str]:
-    """Check that the role's README has the sections that a reader looks for."""
+    """Check that the role's README has the required sections."""
     path = role / "README.md"
     if not path.is_file():
         return [f"{path}: missing; it needs the sections {', '.join(SECTIONS)}"]
@@ -117,9 +121,9 @@ def readme(role: Path) -> list[str]:
 
 
 def words(role: Path) -> dict[str, set[Path]]:
-    """Collect the identifiers in a role's tasks, templates and variables, and where each stands.
+    """Map each identifier in a role's tasks, templates and variables to the files that contain it.
 
-    Comments and what follows a dot (a module, an attribute) don't count.
+    Comments and names after a dot (modules, attributes) are ignored.
     """
     found: dict[str, set[Path]] = {}
     for part in ("tasks", "handlers", "templates", "vars", "defaults"):
@@ -131,36 +135,36 @@ def words(role: Path) -> dict[str, set[Path]]:
 
 
 def identifiers(text: str) -> set[str]:
-    """Collect the words of a text that can be variables; a key of a mapping reads none."""
+    """Collect the words that may be variable references; mapping keys are not references."""
     code = re.sub(r"(?m)(^|\s)#\s.*$|\{#.*?#\}", "", text)
     return set(re.findall(r"(?<![\w.\-/])[A-Za-z_]\w*(?!\w|:\s|[\w/-]*\.(?:yml|j2))", code))
 
 
 def variables(role: Path, others: Sequence[Path]) -> list[str]:
-    """Check a role's own variables, used and known alike, and that it reads none of another role."""
+    """Check that a role's variables are both defined and used, and that it reads no variable of another role."""
     used = words(role)
     given, internal = load(role / "defaults/main.yml") or {}, load(role / "vars/main.yml") or {}
-    complaints = []
+    violations = []
     for key, path in [(key, "defaults") for key in given] + [(key, "vars") for key in internal]:
         elsewhere = used.get(key, set()) - {role / path / "main.yml"}
         own = (role / path / "main.yml").read_text(encoding="utf-8")
         if not elsewhere and len(re.findall(rf"(?<!\w){key}(?!\w)", own)) < 2:
-            complaints.append(f"{role}/{path}/main.yml: {key} is not used")
+            violations.append(f"{role}/{path}/main.yml: {key} is not used")
     known = set(given) | set(internal) | set(made(role))
     for word in sorted(used):
         if word.startswith(f"__{role.name}_") and word not in known:
-            complaints.append(f"{sorted(used[word])[0]}: {word} is not set anywhere")
+            violations.append(f"{sorted(used[word])[0]}: {word} is not set anywhere")
     for other in others:
         foreign = set(load(other / "defaults/main.yml") or {}) | set(load(other / "vars/main.yml") or {})
-        complaints += [
+        violations += [
             f"{sorted(used[word])[0]}: {word} belongs to the role {other.name}; take it as an own documented variable"
             for word in sorted(foreign & set(used))
         ]
-    return complaints
+    return violations
 
 
 def made(role: Path) -> Iterator[str]:
-    """List the variables that a role's tasks set: registered, looped over, of a block or task, or facts."""
+    """List the variables that a role's tasks set: registered results, loop variables, block and task vars, facts."""
     for path in sorted((role / "tasks").rglob("*.yml")):
         for task in tasks(load(path) or []):
             yield from task.get("vars") or {}
@@ -172,14 +176,14 @@ def made(role: Path) -> Iterator[str]:
         yield from re.findall(r"{%-?\s*(?:set|for|macro)\s+(\w+)", path.read_text(encoding="utf-8"))
 
 
-# Lists and truths
+# Lists and booleans
 
 
 def taken_raw(role: Path) -> list[str]:
-    """Check how a role reads its lists of texts and its truths.
+    """Check that a role converts its string lists and booleans before it uses them.
 
-    An ordinary inventory hands over `no` and `10.0.0.1,10.0.0.2` as texts: the one is true, the other a list of
-    letters. A whole argument of a module is right by itself, for the module knows its type.
+    A plain inventory passes `no` and `10.0.0.1,10.0.0.2` as strings: the first is truthy, and the second iterates as
+    characters. A variable that is an entire module argument needs no conversion, because the module knows its type.
     """
     options = ((load(role / "meta/argument_specs.yml") or {}).get("argument_specs", {}).get("main") or {}).get(
         "options"
@@ -189,7 +193,7 @@ def taken_raw(role: Path) -> list[str]:
         for name, option in (options or {}).items()
         if option["type"] == "bool" or (option["type"] == "list" and option.get("elements") != "dict")
     }
-    complaints = []
+    violations = []
     for path in sorted(
         [
             *role.glob("templates/**/*.j2"),
@@ -206,18 +210,18 @@ def taken_raw(role: Path) -> list[str]:
             for found, parents in _nodes(tree):
                 name = found.name if isinstance(found, nodes.Name) else ""
                 if name in kinds and not _brought_into_form(found, parents, kinds[name]):
-                    right = (
+                    conversion = (
                         "bool" if kinds[name] == "bool" else "holdfast.platform.listed, or [x] | flatten for secrets"
                     )
-                    complaints.append(f"{path}: {name} is read as it is; write | {right}")
-    return complaints
+                    violations.append(f"{path}: {name} is read as it is; write | {conversion}")
+    return violations
 
 
 EXPRESSIONS = ("when", "that", "until", "failed_when", "changed_when")
 
 
 def _templates(entry: Any, *, bare: bool = False) -> Iterator[str]:
-    """List the templates of a YAML file, conditions among them."""
+    """List the Jinja templates in a YAML file, including conditionals."""
     if isinstance(entry, Mapping):
         for key, value in entry.items():
             yield from _templates(value, bare=key in EXPRESSIONS)
@@ -229,7 +233,7 @@ def _templates(entry: Any, *, bare: bool = False) -> Iterator[str]:
 
 
 def _is_whole(tree: nodes.Template) -> bool:
-    """Tell whether a template is a variable and nothing else."""
+    """Return whether a template consists of a single variable."""
     outputs = [node.nodes for node in tree.body if isinstance(node, nodes.Output)]
     return len(tree.body) == len(outputs) == 1 and [type(node) for node in outputs[0]] == [nodes.Name]
 
@@ -246,35 +250,35 @@ def _brought_into_form(name: nodes.Node, parents: Sequence[nodes.Node], kind: st
     parent, *above = parents
     if kind == "list" and isinstance(parent, nodes.List):
         return isinstance(above[0], nodes.Filter) and above[0].name == "flatten"
-    wanted = "bool" if kind == "bool" else "holdfast.platform.listed"
-    return isinstance(parent, nodes.Filter) and parent.node is name and parent.name == wanted
+    expected = "bool" if kind == "bool" else "holdfast.platform.listed"
+    return isinstance(parent, nodes.Filter) and parent.node is name and parent.name == expected
 
 
 # Units
 
 
 def units(role: Path) -> list[str]:
-    """Check that units start with their host, and that files which root's commands (+) get are root's own."""
+    """Check that units start at boot, and that privileged commands (+) get only root-owned environment files."""
     known = load(role / "vars/main.yml") or {}
-    complaints = []
+    violations = []
     for path in sorted(role.glob("templates/**/systemd/system/**/*.j2")):
         text = re.sub(r"{{ (\w+) }}", lambda name: str(known.get(name[1], name[0])), path.read_text(encoding="utf-8"))
         if re.search(r"^Exec\w+=[-@:]*\+", text, re.MULTILINE):
-            complaints += [
+            violations += [
                 f"{path}: {file} may be the service's own, and root's commands get it; put it below /var/lib/holdfast"
                 for file in re.findall(r"^EnvironmentFile=-?(\S+)", text, re.MULTILINE)
                 if not file.startswith(("/etc/", "/var/lib/holdfast/"))
             ]
         if path.parent.name == "system" and not re.search(r"^(Type=oneshot|\[Install\])$", text, re.MULTILINE):
-            complaints.append(f"{path}: nothing starts it after a reboot; give it [Install] WantedBy=multi-user.target")
-    return complaints
+            violations.append(f"{path}: nothing starts it after a reboot; give it [Install] WantedBy=multi-user.target")
+    return violations
 
 
 # Tasks
 
 
 def tasks(entries: Any) -> Iterator[dict[str, Any]]:
-    """List all tasks and blocks of a task file or of a playbook, those inside of others too."""
+    """List all tasks and blocks of a task file or playbook, including nested ones."""
     for entry in entries if isinstance(entries, list) else []:
         if isinstance(entry, dict):
             yield entry
@@ -283,23 +287,23 @@ def tasks(entries: Any) -> Iterator[dict[str, Any]]:
 
 
 def task_style(path: Path) -> list[str]:
-    """Check a task file or a playbook: full names, no ignored errors, a reason for every shell, facts by name."""
+    """Check a task file or playbook: FQCNs, no ignore_errors, a comment on every shell task, no injected facts."""
     text = path.read_text(encoding="utf-8")
-    complaints = [f"{path}: {match}; write ansible_facts['x']" for match in sorted(set(INJECTED.findall(text)))]
+    violations = [f"{path}: {match}; write ansible_facts['x']" for match in sorted(set(INJECTED.findall(text)))]
     for task in tasks(yaml.safe_load(text)):
         name = task.get("name", "a task without a name")
         if "ignore_errors" in task:
-            complaints.append(f"{path}: '{name}' ignores errors; say with failed_when which one is tolerated")
+            violations.append(f"{path}: '{name}' ignores errors; say with failed_when which one is tolerated")
         if "hosts" in task or "ansible.builtin.import_playbook" in task:
             roles = [role if isinstance(role, str) else role.get("role", "") for role in task.get("roles", [])]
-            complaints += [f"{path}: role {role}; write its full name" for role in roles if role.count(".") < 2]
+            violations += [f"{path}: role {role}; write its full name" for role in roles if role.count(".") < 2]
             continue
         for action in sorted(key for key in task if key not in KEYWORDS and not key.startswith("with_")):
             if action.count(".") < 2:
-                complaints.append(f"{path}: '{name}' calls {action}; write its full name")
+                violations.append(f"{path}: '{name}' calls {action}; write its full name")
             if action == "ansible.builtin.shell" and not _commented(text, str(name)):
-                complaints.append(f"{path}: '{name}' uses a shell; say why in a comment above it, or use command")
-    return complaints
+                violations.append(f"{path}: '{name}' uses a shell; say why in a comment above it, or use command")
+    return violations
 
 
 def _commented(text: str, name: str) -> bool:
@@ -313,20 +317,20 @@ def _commented(text: str, name: str) -> bool:
 
 
 def documented(path: Path) -> list[str]:
-    """Check that a public plugin has documentation with author and version, examples, and what it returns."""
+    """Check that a public plugin documents its author, version, examples and return values."""
     texts = _constants(path)
     kind = path.parent.name
-    wanted = ["DOCUMENTATION", "EXAMPLES"] + (["RETURN"] if kind in ("modules", "filter", "lookup", "test") else [])
-    complaints = [f"{path}: no {name}" for name in wanted if not texts.get(name)]
+    expected = ["DOCUMENTATION", "EXAMPLES"] + (["RETURN"] if kind in ("modules", "filter", "lookup", "test") else [])
+    violations = [f"{path}: no {name}" for name in expected if not texts.get(name)]
     documentation = yaml.safe_load(texts.get("DOCUMENTATION") or "") or {}
     keys = ["short_description", "version_added", "author"] + (["attributes"] if kind == "modules" else [])
-    complaints += [f"{path}: DOCUMENTATION has no {key}" for key in keys if key not in documentation]
+    violations += [f"{path}: DOCUMENTATION has no {key}" for key in keys if key not in documentation]
     if kind == "modules":
         attributes = documentation.get("attributes") or {}
         missing = [key for key in ("check_mode", "diff_mode") if key not in attributes]
         fragments = documentation.get("extends_documentation_fragment")
-        complaints += [f"{path}: attributes have no {key}" for key in missing if not fragments]
-    return complaints
+        violations += [f"{path}: attributes have no {key}" for key in missing if not fragments]
+    return violations
 
 
 def _constants(path: Path) -> dict[str, str]:
@@ -342,7 +346,7 @@ def _constants(path: Path) -> dict[str, str]:
 
 
 def header(path: Path) -> list[str]:
-    """Check how a file begins: programs with licence and copyright, YAML with its marker."""
+    """Check a file's header: license and copyright for source code, the document start marker for YAML."""
     lines = path.read_text(encoding="utf-8").splitlines()
     if path.suffix in (".yml", ".yaml"):
         return [] if lines[:1] == ["---"] else [f"{path}: begins with {lines[:1]}; YAML begins with ---"]
@@ -357,7 +361,7 @@ def header(path: Path) -> list[str]:
 
 
 def collections_used(texts: Sequence[str]) -> set[str]:
-    """Collect the collections whose modules or plugins are called by full name."""
+    """Return the collections whose modules or plugins are called by FQCN."""
     found = set()
     for text in texts:
         code = re.sub(r"(?m)(^|\s)#.*$", "", text)

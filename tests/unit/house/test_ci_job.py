@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The job of docs/operations/ci.md, on this machine alone; tests/integration/test_runner.py runs it against hosts."""
+"""The CI job of docs/operations/ci.md, on localhost; tests/integration/test_runner.py runs it against hosts."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ pytestmark = pytest.mark.ansible
 ROOT = Path(__file__).parents[3]
 
 
-def test_options_reach_the_playbook_as_they_were_given(tmp_path: Path) -> None:
+def test_ci_job_passes_options_to_the_playbook_unchanged(tmp_path: Path) -> None:
     pytest.importorskip("ansible_runner")
     page = (ROOT / "docs/operations/ci.md").read_text(encoding="utf-8")
     (tmp_path / "job.py").write_text(page.partition("```python\n")[2].partition("```")[0], encoding="utf-8")
@@ -26,7 +26,7 @@ def test_options_reach_the_playbook_as_they_were_given(tmp_path: Path) -> None:
     play = [{"hosts": "all", "gather_facts": False, "tasks": tasks}]
     (tmp_path / "play.yml").write_text(json.dumps(play), encoding="utf-8")
     files = [tmp_path / name for name in ("job.py", "play.yml", "hosts.yml", "out")]
-    done = subprocess.run(
+    result = subprocess.run(
         [sys.executable, *files, "-e", json.dumps({"word": "two words; more"})],
         cwd=ROOT,
         env={"PATH": "/usr/bin:/bin", "HOME": str(tmp_path)},
@@ -34,4 +34,4 @@ def test_options_reach_the_playbook_as_they_were_given(tmp_path: Path) -> None:
         text=True,
         check=False,
     )
-    assert done.returncode == 0, done.stdout + done.stderr
+    assert result.returncode == 0, result.stdout + result.stderr

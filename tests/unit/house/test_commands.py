@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What the docs let people type, as a `holdfast` command, a make target or a playbook."""
+"""The commands in the docs: `holdfast` commands, make targets and ansible-playbook calls."""
 
 from __future__ import annotations
 
@@ -33,7 +33,7 @@ NO_PLAYBOOK = {"completion", "init", "lab", "schema", "validate"}
 
 
 def parsed(command: str) -> tuple[str, list[str], dict[str, str]]:
-    """A call of ansible-playbook: its playbook, its options without the inventory, the variables that have a value."""
+    """Split an ansible-playbook call into its playbook, its options except the inventory, and non-empty variables."""
     words = shlex.split(command.replace("$PWD", str(ROOT)))
     words = words[next(number for number, word in enumerate(words) if word.endswith("ansible-playbook")) + 1 :]
     playbook, options, variables = "", list[str](), dict[str, str]()
@@ -43,12 +43,14 @@ def parsed(command: str) -> tuple[str, list[str], dict[str, str]]:
             words.pop(0)
         elif word in ("-e", "--extra-vars"):
             text = words.pop(0)
-            given = json.loads(text) if text[0] == "{" else dict(part.split("=", 1) for part in shlex.split(text))
-            given = {key: one["__ansible_unsafe"] if isinstance(one, dict) else one for key, one in given.items()}
-            # What a lab's run says besides: when its spare was made anew.
+            extra_vars = json.loads(text) if text[0] == "{" else dict(part.split("=", 1) for part in shlex.split(text))
+            extra_vars = {
+                key: raw["__ansible_unsafe"] if isinstance(raw, dict) else raw for key, raw in extra_vars.items()
+            }
+            # A lab run also passes the time at which its spare host was recreated.
             variables |= {
                 key: str(value).lower()
-                for key, value in given.items()
+                for key, value in extra_vars.items()
                 if value not in ("", False) and not key.endswith("_drill_begun")
             }
         elif found := re.fullmatch(r"(?:playbooks/|holdfast\.platform\.)(\w+?)(?:\.yml)?", word):
@@ -59,27 +61,27 @@ def parsed(command: str) -> tuple[str, list[str], dict[str, str]]:
 
 
 def unknown(command: str) -> list[str]:
-    """The tags and variables of a call of ansible-playbook that its playbook and the roles don't have."""
+    """Return the tags and variables of an ansible-playbook call that neither its playbook nor the roles define."""
     playbook, options, variables = parsed(command)
     text = (ROOT / f"playbooks/{playbook}.yml").read_text(encoding="utf-8")
     text += "".join(plays.text(verb, catalogue.load()) for verb in re.findall(r"platform\.plays', '(\w+)'", text))
     tags = {tag for found in re.findall(r"tags: \[(.+)\]", text) for tag in found.split(", ")}
-    wanted = options[options.index("--tags") + 1].split(",") if "--tags" in options else []
+    requested = options[options.index("--tags") + 1].split(",") if "--tags" in options else []
     text += "".join(path.read_text(encoding="utf-8") for path in (ROOT / "roles").glob("*/defaults/main.yml"))
     services = set(variables.pop("site_service", "all").split(",")) - {"all", *catalogue.load().services}
-    return [*services, *(tag for tag in wanted if tag and tag not in tags), *(n for n in variables if n not in text)]
+    return [*services, *(tag for tag in requested if tag and tag not in tags), *(n for n in variables if n not in text)]
 
 
-def essence(command: str) -> tuple[str, list[str], dict[str, str]]:
-    """The same as `parsed`, without what only repeats a default or depends on the terminal."""
+def normalized(command: str) -> tuple[str, list[str], dict[str, str]]:
+    """Like `parsed`, but without variables that repeat a default or depend on the terminal."""
     playbook, options, variables = parsed(command)
     defaults = {("drain_state", "drained"), ("mirror_source", "release")}
     return playbook, options, {k: v for k, v in variables.items() if (k, v) not in defaults and k != "status_width"}
 
 
 @pytest.mark.parametrize(("command", "make", "own"), ROWS, ids=[make for _, make, _ in ROWS])
-def test_all_columns_are_the_same_run(command: str, make: str, own: str) -> None:
-    assert essence(shown(shlex.split(command))) == essence(own) == essence(run_by(shlex.split(make)))
+def test_holdfast_make_and_ansible_playbook_columns_are_equivalent(command: str, make: str, own: str) -> None:
+    assert normalized(shown(shlex.split(command))) == normalized(own) == normalized(run_by(shlex.split(make)))
     assert unknown(own) == []
 
 
@@ -93,7 +95,7 @@ def test_all_columns_are_the_same_run(command: str, make: str, own: str) -> None
         (["site", "ARGS=--start-at-task 'A b'"], ["--start-at-task", "A b"]),
     ],
 )
-def test_make_passes_tags_and_options_on(make: list[str], options: list[str]) -> None:
+def test_make_forwards_tags_and_options(make: list[str], options: list[str]) -> None:
     _, passed, variables = parsed(run_by(make))
     assert (passed, variables.get("site_service")) == (options, None)
 
@@ -101,28 +103,28 @@ def test_make_passes_tags_and_options_on(make: list[str], options: list[str]) ->
 @pytest.mark.parametrize(
     "text", ["C:\\temp\\new", "no {{ zone }} {#4}", 'ann\'s "shop", a$b $(c)', "two\nlines\t", "007"]
 )
-def test_make_passes_text_as_typed(text):
+def test_make_passes_strings_verbatim(text):
     words = shlex.split(run_by(["--old-file=venv", "logs", f"TEXT={text}", f"SERVICE={text}"]))
-    given = {
+    extra_vars = {
         name: value
         for word in words
         if word[0] == "{"
         for name, value in DataLoader().load(trust_as_template(word)).items()
     }
-    assert (given["logs_text"], given["logs_service"]) == (text, text)
-    assert not is_trusted_as_template(given["logs_text"])
+    assert (extra_vars["logs_text"], extra_vars["logs_service"]) == (text, text)
+    assert not is_trusted_as_template(extra_vars["logs_text"])
 
 
-def test_every_command_of_the_docs_is_there() -> None:
+def test_documented_make_targets_exist_and_are_in_the_command_reference() -> None:
     text = "\n".join(path.read_text(encoding="utf-8") for path in DOCS)
     used = set(re.findall(r"(?:`|\$ |&& )make ([a-z][a-z-]*)", text))
     assert used <= TARGETS, f"no such target: {sorted(used - TARGETS)}"
-    said = {make.split()[0] for _, make, _ in ROWS} | set(re.findall(r"`(?:make )?([a-z-]+)(?: [^`]*)?`", PAGE))
-    assert used <= said, f"commands.md does not say what these are elsewhere: {sorted(used - said)}"
+    documented = {make.split()[0] for _, make, _ in ROWS} | set(re.findall(r"`(?:make )?([a-z-]+)(?: [^`]*)?`", PAGE))
+    assert used <= documented, f"commands.md does not say what these are elsewhere: {sorted(used - documented)}"
 
 
 def playbook_call(words: list[str]) -> str:
-    """The call of ansible-playbook for arguments of `holdfast`, which must parse; empty where they run none."""
+    """Parse `holdfast` arguments and return the ansible-playbook call, or "" if they run no playbook."""
     if words[0].startswith("-"):
         return shown(words)
     if only_named(words):
@@ -139,40 +141,40 @@ def playbook_call(words: list[str]) -> str:
 @pytest.mark.parametrize(
     "line", ["deplyo", "lab kill", "lab cut-zone a --way up", "verify --tag redis", "restore --to 2026-11-21"]
 )
-def test_a_mistyped_command_is_noticed(line: str) -> None:
+def test_mistyped_command_is_detected(line: str) -> None:
     with pytest.raises((AssertionError, click.UsageError)):
         playbook_call(line.split())
 
 
 @pytest.mark.parametrize("line", ["verify rediss", "deploy --tags rediss", "restore redis -e redis_restore_tmie=1"])
-def test_a_mistyped_name_is_noticed(line: str) -> None:
+def test_mistyped_service_tag_or_variable_is_detected(line: str) -> None:
     assert unknown(playbook_call(line.split()))
 
 
 @pytest.mark.parametrize("path", DOCS, ids=lambda path: str(path.relative_to(ROOT)))
-def test_every_command_of_the_docs_means_something(path: Path) -> None:
+def test_every_documented_command_is_valid(path: Path) -> None:
     own = set(re.findall(r"`inventories/\w+/roles/(\w+)/meta/service", path.read_text(encoding="utf-8")))
-    for called, *words in typed(path):
-        command = shlex.join([called, *words])
-        if called == "holdfast":
+    for executable, *words in typed(path):
+        command = shlex.join([executable, *words])
+        if executable == "holdfast":
             command = playbook_call(words)
-        elif called == "make":
+        elif executable == "make":
             settings = [word for word in words if re.match(r"[A-Z_]+=", word) and not word.startswith("LAB=")]
             for setting in settings:
                 others = [word for word in words if word != setting]
-                taken = setting.partition("=")[2] in made(words) or made(words) != made(others)
-                assert taken, f"{command}: {setting} has no effect"
+                has_effect = setting.partition("=")[2] in made(words) or made(words) != made(others)
+                assert has_effect, f"{command}: {setting} has no effect"
             # A page may name a target without the variable that it needs.
             command = "" if not settings and words[0] in NEED_A_VARIABLE else run_by(words)
-            unsaid = [name for name, _, _ in (word.partition("=") for word in settings) if f"{name}=" not in PAGE]
-            assert not command or not unsaid, f"commands.md does not say what {unsaid} are elsewhere"
+            undocumented = [name for name, _, _ in (word.partition("=") for word in settings) if f"{name}=" not in PAGE]
+            assert not command or not undocumented, f"commands.md does not say what {undocumented} are elsewhere"
         if command and "-m " not in command:
             assert set(unknown(command)) <= own, command
 
 
 @pytest.mark.parametrize("path", RUNBOOKS, ids=[path.name for path in RUNBOOKS])
-def test_runbooks_need_make_only_for_a_lab(path: Path) -> None:
-    """An installed `holdfast` comes without the Makefile."""
+def test_runbooks_use_no_make_target_that_has_a_holdfast_command(path: Path) -> None:
+    """An installed `holdfast` has no Makefile, so runbooks may need make only for a lab."""
     targets = set(
         re.findall(r"(?:`|\$ |^ *)make ([a-z][a-z-]*)(?= [A-Z]+=|`|$)", path.read_text(encoding="utf-8"), re.MULTILINE)
     )

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The house's rules against this checkout, and each of them against something that breaks it."""
+"""Check this checkout against the collection's conventions, and each rule against input that violates it."""
 
 from __future__ import annotations
 
@@ -60,56 +60,63 @@ def name(path: Path) -> str:
 
 
 @pytest.mark.parametrize("role", ROLES, ids=name)
-def test_roles_keep_the_contract(role: Path) -> None:
+def test_roles_follow_the_service_contract(role: Path) -> None:
     assert rules.contract(role) == []
 
 
 @pytest.mark.parametrize(("path", "text"), list(brought.written()), ids=str)
-def test_what_services_bring_is_gathered(path: Path, text: str) -> None:
+def test_generated_service_registries_are_up_to_date(path: Path, text: str) -> None:
     assert path.read_text() == text, "make specs"
 
 
-def test_descriptors_name_what_comes_from_the_mirror() -> None:
+def test_services_that_install_mirror_artifacts_declare_programs() -> None:
     services = services_catalogue.load([ROOT / "roles"]).services.values()
-    takes = "holdfast.platform.artifact:"
-    takers = {role.name for role in ROLES for path in role.rglob("tasks/*.yml") if takes in path.read_text()}
-    # Members of the cluster are nodes, too, and these install their etcd.
-    assert {service.name for service in services if service.programs} == takers | {"kubernetes"}
+    artifact_call = "holdfast.platform.artifact:"
+    artifact_users = {
+        role.name for role in ROLES for path in role.rglob("tasks/*.yml") if artifact_call in path.read_text()
+    }
+    # Control plane members are also nodes, and the node role installs their etcd.
+    assert {service.name for service in services if service.programs} == artifact_users | {"kubernetes"}
 
 
 def test_each_role_runs_in_a_lab() -> None:
     files = {name(path): path.read_text() for path in TRACKED if path.name in ("site.yml", "service.yml")}
-    ran = {one for path in files if path.startswith("inventories/") for one in changed.carried(path, files)}
+    deployed = {
+        service_name
+        for path in files
+        if path.startswith("inventories/")
+        for service_name in changed.carried(path, files)
+    }
     tests = "".join(path.read_text() for path in (ROOT / "molecule").rglob("test_*.py"))
-    assert [role.name for role in ROLES if role.name not in ran and role.name not in tests] == []
+    assert [role.name for role in ROLES if role.name not in deployed and role.name not in tests] == []
 
 
 @pytest.mark.parametrize("role", ROLES, ids=name)
-def test_roles_know_their_variables(role: Path) -> None:
+def test_roles_define_and_use_only_their_own_variables(role: Path) -> None:
     assert rules.variables(role, [other for other in ROLES if other != role]) == []
 
 
 @pytest.mark.parametrize("role", ROLES, ids=name)
-def test_roles_read_no_list_and_no_truth_as_it_is(role: Path) -> None:
+def test_roles_convert_lists_and_booleans_before_use(role: Path) -> None:
     assert rules.taken_raw(role) == []
 
 
 @pytest.mark.parametrize("role", ROLES, ids=name)
-def test_root_reads_no_environment_of_a_service(role: Path) -> None:
+def test_units_start_at_boot_and_root_reads_no_service_owned_env_file(role: Path) -> None:
     assert rules.units(role) == []
 
 
 @pytest.mark.parametrize("role", ROLES, ids=name)
-def test_every_input_takes_what_people_write(role: Path) -> None:
-    """A text for each list, and each spelling of a truth, as INI files, YAML and command lines have them."""
+def test_role_inputs_accept_common_string_forms(role: Path) -> None:
+    """Each list as a string and each spelling of a boolean, as INI files, YAML and command lines provide them."""
     options = rules.load(role / "meta/argument_specs.yml")["argument_specs"]["main"]["options"]
     for variable in options:
         option = inputs.option_of(variable)
         if option.get("default") is not None and "declared" not in option:
             assert inputs.shaped(option["default"], option, variable) == option["default"]
-        given: dict[Any, Any] = {}
+        conversions: dict[Any, Any] = {}
         if option["type"] == "bool":
-            given = {
+            conversions = {
                 "no": False,
                 "off": False,
                 "False": False,
@@ -121,40 +128,40 @@ def test_every_input_takes_what_people_write(role: Path) -> None:
             }
         elif option["type"] == "list" and option.get("elements") != "dict":
             a, b = option.get("choices", "ab")[:2]
-            given = {a: [a], **({"a,b": ["a,b"]} if option.get("no_log") else {f"{a}, {b}": [a, b]})}
+            conversions = {a: [a], **({"a,b": ["a,b"]} if option.get("no_log") else {f"{a}, {b}": [a, b]})}
         elif option["type"] == "int":
             number = option.get("default", 7) if "declared" in option else 7
-            given = {f"{number}": number, f" {number}": number}
+            conversions = {f"{number}": number, f" {number}": number}
         elif option["type"] == "list":
             with pytest.raises(inputs.UnfitError, match="must be a list"):
                 inputs.shaped("a", option, variable)
-        for value, made in given.items():
+        for value, converted in conversions.items():
             variables = {variable: value}
             assert list(inputs.arrange(variables, "all.yml")) == []
-            assert variables == {variable: made}
+            assert variables == {variable: converted}
 
 
 @pytest.mark.parametrize("role", ROLES, ids=name)
-def test_everyday_values_are_no_secrets(role: Path) -> None:
-    """Ansible hides each value in a mapping that is marked `no_log`, such as 5 or `local`, in all that it prints."""
+def test_dict_options_are_not_marked_no_log(role: Path) -> None:
+    """Ansible masks every value of a `no_log` mapping, even 5 or `local`, everywhere in its output."""
     options = rules.load(role / "meta/argument_specs.yml")["argument_specs"]["main"]["options"]
     mappings = [name for name, option in options.items() if "dict" in (option["type"], option.get("elements"))]
     assert [name for name in mappings if options[name].get("no_log")] == []
 
 
-def test_descriptors_fit_their_schema() -> None:
+def test_descriptors_match_their_schema() -> None:
     assert set(services_catalogue.load().services) == {role.name for role in ROLES}
 
 
-def test_plays_run_in_lockstep() -> None:
-    """Members have their turns, whatever strategy a controller's settings name."""
+def test_plays_use_the_linear_strategy() -> None:
+    """Members are handled one at a time, whichever strategy the controller is configured with."""
     for path in [*(ROOT / "playbooks").glob("*.yml"), *(ROOT / "playbooks/parts").glob("*")]:
         plays = re.findall(r"^  hosts: (?!localhost).*\n(.*)", path.read_text(encoding="utf-8"), re.MULTILINE)
         assert {*plays} <= {"  strategy: linear"}, path
 
 
 @pytest.mark.parametrize("verb", ["main", "verify", "backup", "restore", "upgrade", "remove", "drill", "rotate"])
-def test_a_playbook_has_a_play_for_each_service_with_the_verb(tmp_path: Path, verb: str) -> None:
+def test_playbook_has_a_play_for_each_service_with_the_operation(tmp_path: Path, verb: str) -> None:
     catalogue = services_catalogue.load()
     plays = tmp_path / "plays.yml"
     plays.write_text(services_plays.text(verb, catalogue), encoding="utf-8")
@@ -164,7 +171,7 @@ def test_a_playbook_has_a_play_for_each_service_with_the_verb(tmp_path: Path, ve
 
 
 @pytest.mark.parametrize("path", YAML_WITH_TASKS, ids=name)
-def test_tasks_keep_the_style(path: Path) -> None:
+def test_tasks_follow_the_style_rules(path: Path) -> None:
     assert rules.task_style(path) == []
 
 
@@ -173,17 +180,17 @@ def test_plugins_are_documented(path: Path) -> None:
     assert rules.documented(path) == []
 
 
-def test_every_action_has_the_module_that_documents_it() -> None:
+def test_every_action_plugin_has_a_module_for_its_documentation() -> None:
     actions = {path.name for path in (ROOT / "plugins/action").glob("*.py")}
     assert actions <= {path.name for path in (ROOT / "plugins/modules").glob("*.py")}
 
 
-def test_files_begin_as_they_should() -> None:
+def test_files_have_the_required_header() -> None:
     files = [path for path in TRACKED if path.suffix in (".py", ".sh", ".yml", ".yaml") and path.stat().st_size]
-    assert [complaint for path in files for complaint in rules.header(path)] == []
+    assert [violation for path in files for violation in rules.header(path)] == []
 
 
-def test_what_is_installed_from_galaxy_is_what_the_roles_use() -> None:
+def test_galaxy_requirements_match_the_collections_that_roles_use() -> None:
     required = {entry["name"]: entry["version"] for entry in rules.load(ROOT / "requirements.yml")["collections"]}
     assert rules.load(ROOT / "galaxy.yml")["dependencies"] == required
     shipped = [path for path in TRACKED if path.suffix in (".yml", ".j2") and path.parts[len(ROOT.parts)] in SHIPPED]
@@ -191,7 +198,7 @@ def test_what_is_installed_from_galaxy_is_what_the_roles_use() -> None:
     assert used - {"ansible.builtin", "holdfast.platform"} == set(required)
 
 
-def test_what_controllers_install_is_what_the_plugins_import() -> None:
+def test_python_requirements_match_the_imports_of_controller_plugins() -> None:
     lines = (ROOT / "requirements.txt").read_text(encoding="utf-8").splitlines()
     required = {line.partition(">=")[0] for line in lines if not line.startswith("#")}
     imported = set()
@@ -200,15 +207,15 @@ def test_what_controllers_install_is_what_the_plugins_import() -> None:
             for node in ast.walk(ast.parse(path.read_text(encoding="utf-8"))):
                 imported |= {alias.name for alias in node.names} if isinstance(node, ast.Import) else set()
                 imported |= {str(node.module)} if isinstance(node, ast.ImportFrom) and not node.level else set()
-    brought = {"ansible", "ansible_collections", "jinja2", "requests", "yaml"}  # by ansible-core and hvac
-    own = {"passlib"}  # Ansible's filters import it
-    assert {module.partition(".")[0] for module in imported} - sys.stdlib_module_names - brought == required - own
+    brought = {"ansible", "ansible_collections", "jinja2", "requests", "yaml"}  # provided by ansible-core and hvac
+    indirect = {"passlib"}  # Ansible's filters import it
+    assert {module.partition(".")[0] for module in imported} - sys.stdlib_module_names - brought == required - indirect
 
 
 SHIPPED = ("roles", "playbooks")
 
 
-def test_the_installed_collections_satisfy_what_is_required() -> None:
+def test_installed_collections_satisfy_the_version_requirements() -> None:
     required = {entry["name"]: entry["version"] for entry in rules.load(ROOT / "requirements.yml")["collections"]}
     if not required:
         return
@@ -223,9 +230,9 @@ def test_the_installed_collections_satisfy_what_is_required() -> None:
         assert installed in SpecifierSet(version), f"{collection} {installed} is installed, {version} is required"
 
 
-# What breaks the rules
+# Input that violates the rules
 
-GOOD_ROLE = {
+VALID_ROLE = {
     "meta/service.yml": "verbs: [main, verify]",
     "meta/argument_specs.yml": """
 argument_specs:
@@ -248,18 +255,18 @@ argument_specs:
 }
 
 
-def role(directory: Path, changes: dict[str, str | None], called: str = "demo") -> Path:
-    """Write the good role with some of its files replaced, or left out (None)."""
-    for relative, text in (GOOD_ROLE | changes).items():
+def role(directory: Path, changes: dict[str, str | None], basename: str = "demo") -> Path:
+    """Write the valid role, with some files replaced or omitted (None)."""
+    for relative, text in (VALID_ROLE | changes).items():
         if text is not None:
-            path = directory / called / relative
+            path = directory / basename / relative
             path.parent.mkdir(parents=True, exist_ok=True)
             path.write_text(text, encoding="utf-8")
-    return directory / called
+    return directory / basename
 
 
 @pytest.mark.parametrize(
-    ("changes", "complaint"),
+    ("changes", "violation"),
     [
         ({}, None),
         ({"meta/service.yml": None}, "service.yml: missing"),
@@ -282,13 +289,15 @@ def role(directory: Path, changes: dict[str, str | None], called: str = "demo") 
         ({"meta/main.yml": "dependencies: [other]"}, "no role calls another one"),
     ],
 )
-def test_the_contract_is_held(tmp_path: Path, changes: dict[str, str | None], complaint: str | None) -> None:
-    complaints = rules.contract(role(tmp_path, changes))
-    assert complaints == [] if complaint is None else any(complaint in line for line in complaints), complaints
+def test_contract_rule_reports_inconsistent_role_files(
+    tmp_path: Path, changes: dict[str, str | None], violation: str | None
+) -> None:
+    violations = rules.contract(role(tmp_path, changes))
+    assert violations == [] if violation is None else any(violation in line for line in violations), violations
 
 
 @pytest.mark.parametrize(
-    ("changes", "complaint"),
+    ("changes", "violation"),
     [
         ({}, None),
         ({"defaults/main.yml": "demo_port: 80\ndemo_host: x"}, "demo_host is not used"),
@@ -300,14 +309,16 @@ def test_the_contract_is_held(tmp_path: Path, changes: dict[str, str | None], co
         ({"templates/etc/demo.j2": "# other_port in a comment"}, None),
     ],
 )
-def test_variables_are_held(tmp_path: Path, changes: dict[str, str | None], complaint: str | None) -> None:
+def test_variable_rule_reports_unused_undefined_and_foreign_variables(
+    tmp_path: Path, changes: dict[str, str | None], violation: str | None
+) -> None:
     other = role(tmp_path, {"defaults/main.yml": "other_port: 1", "vars/main.yml": "{}"}, "other")
-    complaints = rules.variables(role(tmp_path, changes), [other])
-    assert complaints == [] if complaint is None else any(complaint in line for line in complaints), complaints
+    violations = rules.variables(role(tmp_path, changes), [other])
+    assert violations == [] if violation is None else any(violation in line for line in violations), violations
 
 
 @pytest.mark.parametrize(
-    ("file", "text", "complaint"),
+    ("file", "text", "violation"),
     [
         ("templates/x.j2", "{{ demo_names | join(' ') }}", "demo_names is read as it is; write | holdfast"),
         ("templates/x.j2", "{{ demo_names | holdfast.platform.listed | join(' ') }}{{ [demo_names] | flatten }}", None),
@@ -319,42 +330,46 @@ def test_variables_are_held(tmp_path: Path, changes: dict[str, str | None], comp
         ("tasks/main.yml", "- {a.b.c: , when: not demo_on | bool}", None),
     ],
 )
-def test_the_reading_of_lists_and_truths_is_held(tmp_path: Path, file: str, text: str, complaint: str | None) -> None:
+def test_conversion_rule_reports_unconverted_lists_and_booleans(
+    tmp_path: Path, file: str, text: str, violation: str | None
+) -> None:
     specification = (
         "argument_specs: {main: {options: {demo_on: {type: bool}, demo_names: {type: list, elements: str}}}}"
     )
-    complaints = rules.taken_raw(role(tmp_path, {"meta/argument_specs.yml": specification, file: text}))
-    assert complaints == [] if complaint is None else any(complaint in line for line in complaints), complaints
+    violations = rules.taken_raw(role(tmp_path, {"meta/argument_specs.yml": specification, file: text}))
+    assert violations == [] if violation is None else any(violation in line for line in violations), violations
 
 
 @pytest.mark.parametrize(
-    ("place", "command", "good"),
+    ("place", "command", "valid"),
     [
         ("/var/lib/demo", "-+/bin/rm x", False),
         ("/var/lib/demo", "/bin/rm x", True),
         ("/var/lib/holdfast/demo", "+/bin/rm x", True),
     ],
 )
-def test_what_root_reads_is_held(tmp_path: Path, place: str, command: str, good: bool) -> None:
+def test_unit_rule_reports_service_owned_env_file_read_by_root(
+    tmp_path: Path, place: str, command: str, valid: bool
+) -> None:
     unit = "templates/etc/systemd/system/demo.service.d/10.conf.j2"
     text = f"[Service]\nEnvironmentFile=-{{{{ __demo_place }}}}/start.env\nExecStartPost={command}\n"
-    assert (rules.units(role(tmp_path, {"vars/main.yml": f"__demo_place: {place}", unit: text})) == []) == good
+    assert (rules.units(role(tmp_path, {"vars/main.yml": f"__demo_place: {place}", unit: text})) == []) == valid
 
 
 @pytest.mark.parametrize(
-    ("text", "good"),
+    ("text", "valid"),
     [
         ("[Service]\nExecStart=/bin/x\n", False),
         ("[Service]\nType=oneshot\nExecStart=/bin/x\n", True),
         ("[Service]\nExecStart=/bin/x\n[Install]\nWantedBy=multi-user.target\n", True),
     ],
 )
-def test_a_unit_starts_with_its_host(tmp_path: Path, text: str, good: bool) -> None:
-    assert (rules.units(role(tmp_path, {"templates/etc/systemd/system/demo.service.j2": text})) == []) == good
+def test_unit_rule_reports_unit_that_does_not_start_at_boot(tmp_path: Path, text: str, valid: bool) -> None:
+    assert (rules.units(role(tmp_path, {"templates/etc/systemd/system/demo.service.j2": text})) == []) == valid
 
 
 @pytest.mark.parametrize(
-    ("text", "complaint"),
+    ("text", "violation"),
     [
         ("- name: A\n  ansible.builtin.ping:\n  when: true\n", None),
         ("- name: A\n  ping:\n", "calls ping"),
@@ -368,18 +383,18 @@ def test_a_unit_starts_with_its_host(tmp_path: Path, text: str, good: bool) -> N
         ("- hosts: all\n  gather_facts: false\n  tasks:\n    - name: A\n      ping:\n", "calls ping"),
     ],
 )
-def test_the_style_of_tasks_is_held(tmp_path: Path, text: str, complaint: str | None) -> None:
+def test_task_style_rule_reports_violations(tmp_path: Path, text: str, violation: str | None) -> None:
     path = tmp_path / "main.yml"
     path.write_text(text, encoding="utf-8")
-    complaints = rules.task_style(path)
-    assert complaints == [] if complaint is None else any(complaint in line for line in complaints), complaints
+    violations = rules.task_style(path)
+    assert violations == [] if violation is None else any(violation in line for line in violations), violations
 
 
 DOCUMENTED = "DOCUMENTATION = 'short_description: x\\nversion_added: 1\\nauthor: y'\nEXAMPLES = 'z'\n"
 
 
 @pytest.mark.parametrize(
-    ("kind", "text", "complaint"),
+    ("kind", "text", "violation"),
     [
         ("callback", DOCUMENTED, None),
         ("filter", DOCUMENTED, "no RETURN"),
@@ -387,16 +402,18 @@ DOCUMENTED = "DOCUMENTATION = 'short_description: x\\nversion_added: 1\\nauthor:
         ("callback", "", "no DOCUMENTATION"),
     ],
 )
-def test_documentation_is_held(tmp_path: Path, kind: str, text: str, complaint: str | None) -> None:
+def test_plugin_documentation_rule_reports_missing_sections(
+    tmp_path: Path, kind: str, text: str, violation: str | None
+) -> None:
     path = tmp_path / kind / "x.py"
     path.parent.mkdir()
     path.write_text(text, encoding="utf-8")
-    complaints = rules.documented(path)
-    assert complaints == [] if complaint is None else any(complaint in line for line in complaints), complaints
+    violations = rules.documented(path)
+    assert violations == [] if violation is None else any(violation in line for line in violations), violations
 
 
 @pytest.mark.parametrize(
-    ("called", "text", "good"),
+    ("basename", "text", "valid"),
     [
         ("a.yml", "---\na: 1\n", True),
         ("a.yml", "a: 1\n", False),
@@ -407,10 +424,10 @@ def test_documentation_is_held(tmp_path: Path, kind: str, text: str, complaint: 
         ("a.sh", "#!/bin/sh", False),
     ],
 )
-def test_headers_are_held(tmp_path: Path, called: str, text: str, good: bool) -> None:
-    path = tmp_path / called
+def test_header_rule_reports_missing_headers(tmp_path: Path, basename: str, text: str, valid: bool) -> None:
+    path = tmp_path / basename
     path.write_text(text, encoding="utf-8")
-    assert (rules.header(path) == []) == good
+    assert (rules.header(path) == []) == valid
 
 
 @pytest.mark.parametrize(
@@ -422,5 +439,5 @@ def test_headers_are_held(tmp_path: Path, called: str, text: str, good: bool) ->
         ("# ansible.posix.mount:\nserver: a.b.c\n", set()),
     ],
 )
-def test_used_collections_are_found(text: str, used: set[str]) -> None:
+def test_used_collections_are_detected_by_fqcn(text: str, used: set[str]) -> None:
     assert rules.collections_used([text]) == used

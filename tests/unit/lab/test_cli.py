@@ -21,17 +21,19 @@ from tests.lab.cli import DEFAULT, parser
         (["ssh", "data-a1", "ls -l; id"], {"command": ["ls -l; id"]}),
     ],
 )
-def test_arguments(argv: list[str], expected: dict[str, object], monkeypatch: pytest.MonkeyPatch) -> None:
+def test_lab_arguments_are_parsed_with_defaults(
+    argv: list[str], expected: dict[str, object], monkeypatch: pytest.MonkeyPatch
+) -> None:
     monkeypatch.delenv("HOLDFAST_LAB", raising=False)
     assert vars(parser().parse_args(argv)).items() >= expected.items()
 
 
-def test_the_environment_names_the_lab(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_lab_name_defaults_to_the_environment_variable(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setenv("HOLDFAST_LAB", "three")
     assert parser().parse_args(["status"]).lab == "three"
 
 
 @pytest.mark.parametrize("argv", [[], ["fly"], ["zone-cut"]])
-def test_wrong_arguments_are_refused(argv: list[str]) -> None:
+def test_invalid_lab_arguments_are_rejected(argv: list[str]) -> None:
     with pytest.raises(SystemExit):
         parser().parse_args(argv)

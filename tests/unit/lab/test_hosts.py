@@ -20,7 +20,7 @@ HOST = Host("db1", "a", IPv4Address("10.9.1.11"), DATA)
 SITE = Site("s", "s.internal", IPv4Network("10.9.0.0/16"), (DATA, APP), (HOST,))
 
 
-def test_a_host_is_in_the_network_of_its_zone_and_tier() -> None:
+def test_container_joins_the_network_of_its_zone_and_tier() -> None:
     config = hosts.container("x", HOST, SITE, "image", {"holdfast.lab": "x"})
     assert config["NetworkingConfig"]["EndpointsConfig"] == {"x-a-data": {"IPAMConfig": {"IPv4Address": "10.9.1.11"}}}
     assert config["Env"] == ["LAB_NETWORK=10.9.0.0/16", "LAB_ROUTER=10.9.1.126"]
@@ -39,11 +39,11 @@ def test_a_host_is_in_the_network_of_its_zone_and_tier() -> None:
         ([], []),
     ],
 )
-def test_hosts_ask_name_servers_that_they_can_reach(files: list[str], servers: list[str]) -> None:
+def test_loopback_name_servers_are_skipped(files: list[str], servers: list[str]) -> None:
     assert hosts.name_servers(*files) == servers
 
 
-def test_first_files_hold_the_hosts_own_key_and_keep_it_private() -> None:
+def test_initial_files_have_hosts_entry_cache_address_and_private_modes() -> None:
     key = hosts.new_key()
     packed = hosts.first_files(HOST, SITE, "http://172.17.0.1:3143", "ssh-ed25519 AAAA\n", key)
     with tarfile.open(fileobj=io.BytesIO(packed)) as archive:

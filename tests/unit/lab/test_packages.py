@@ -37,19 +37,19 @@ deb https://mirror.example.org/debian bookworm main
         ),
     ],
 )
-def test_hosts_use_the_mirrors_of_the_machine(sources: str, mirrors: tuple[str, str]) -> None:
+def test_debian_mirrors_are_read_from_the_local_apt_sources(sources: str, mirrors: tuple[str, str]) -> None:
     assert packages.mirrors(sources) == mirrors
 
 
 @pytest.mark.parametrize(
     "sources", ["", "deb http://a.example.org/ubuntu noble main", "# deb http://old.example.org/debian x main"]
 )
-def test_a_machine_without_a_mirror_is_told_so(sources: str) -> None:
+def test_apt_sources_without_a_debian_mirror_are_an_error(sources: str) -> None:
     with pytest.raises(LabError, match="names no Debian mirror"):
         packages.mirrors(sources)
 
 
-def test_the_cache_goes_through_the_machines_own_proxy() -> None:
+def test_package_cache_uses_the_proxy_of_the_local_machine() -> None:
     proxy = "http://proxy.example.org:3128"
     assert f"Proxy: {proxy}" in packages.configuration("10.0.0.1", proxy, Path("/mirror"))
     assert "LocalDirs: mirror /mirror" in packages.configuration("10.0.0.1", proxy, Path("/mirror"))

@@ -13,21 +13,21 @@ from tests.lab.machine import LabError
 
 
 def test_the_default_lab_moves_to_another_range_and_keeps_its_hosts() -> None:
-    here, there = site.load("lab"), site.load("lab", "10.99.0.0/16")
-    assert [host.name for host in here.hosts] == [host.name for host in there.hosts]
-    assert {segment.name for segment in there.segments} == {"a", "b", "c"}
-    for host in there.hosts:
+    default, moved = site.load("lab"), site.load("lab", "10.99.0.0/16")
+    assert [host.name for host in default.hosts] == [host.name for host in moved.hosts]
+    assert {segment.name for segment in moved.segments} == {"a", "b", "c"}
+    for host in moved.hosts:
         assert str(host.address).startswith("10.99.")
         assert host.address in host.segment.subnet
         assert host.segment.zone == host.zone
 
 
-def test_unknown_sites_are_refused_with_the_known_ones() -> None:
+def test_unknown_site_is_rejected_with_the_known_labs() -> None:
     with pytest.raises(LabError, match=r"SITE=nowhere is unknown.*known labs: .*lab"):
         site.load("nowhere")
 
 
-def test_a_site_of_real_hosts_is_no_lab(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_site_of_real_hosts_is_rejected_as_a_lab(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     (tmp_path / "north").mkdir()
     (tmp_path / "north/site.yml").write_text("""
 plugin: holdfast.platform.site

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A server with real TLS on this machine, which answers what a test tells it to."""
+"""A local HTTPS server with real TLS and responses that the test configures."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ from cryptography.hazmat.primitives.asymmetric import ec
 
 @dataclass
 class Server:
-    """One server: what it answers to each request, (status, body), and what it was asked."""
+    """A test server: its response (status, body) for each path, and the requests it received."""
 
     url: str = ""
     answers: dict[str, tuple[int, bytes]] = field(default_factory=dict)
@@ -32,11 +32,11 @@ class Server:
 
 @pytest.fixture(scope="module")
 def certificate(tmp_path_factory: pytest.TempPathFactory) -> Path:
-    """A certificate for this machine, with its key."""
+    """A self-signed certificate for 127.0.0.1, in one file with its key."""
     key = ec.generate_private_key(ec.SECP256R1())
     name = x509.Name([x509.NameAttribute(x509.NameOID.COMMON_NAME, "test")])
     now = datetime.datetime.now(datetime.UTC)
-    made = (
+    signed = (
         x509.CertificateBuilder()
         .subject_name(name)
         .issuer_name(name)
@@ -61,13 +61,13 @@ def certificate(tmp_path_factory: pytest.TempPathFactory) -> Path:
     private = key.private_bytes(
         serialization.Encoding.PEM, serialization.PrivateFormat.PKCS8, serialization.NoEncryption()
     )
-    file.write_bytes(private + made.public_bytes(serialization.Encoding.PEM))
+    file.write_bytes(private + signed.public_bytes(serialization.Encoding.PEM))
     return file
 
 
 @pytest.fixture
 def serve(certificate: Path) -> Iterator[Callable[[dict[str, tuple[int, bytes]]], Server]]:
-    """Start servers; all end with the test."""
+    """Return a function that starts servers; all are stopped when the test ends."""
     running = []
 
     def start(answers: dict[str, tuple[int, bytes]]) -> Server:
@@ -83,34 +83,34 @@ def serve(certificate: Path) -> Iterator[Callable[[dict[str, tuple[int, bytes]]]
             def answer(self) -> None:
                 body = self.rfile.read(int(self.headers.get("Content-Length", 0)))
                 server.asked.append((self.command, self.path, self.headers.get("X-Consul-Token"), body))
-                status, said = server.answers.get(self.path.partition("?")[0], (404, b""))
+                status, payload = server.answers.get(self.path.partition("?")[0], (404, b""))
                 if not status:
                     self.close_connection = True
                     return
                 self.send_response(status)
-                self.send_header("Content-Length", str(len(said)))
+                self.send_header("Content-Length", str(len(payload)))
                 self.end_headers()
-                self.wfile.write(said)
+                self.wfile.write(payload)
 
             do_GET = do_POST = do_PUT = do_DELETE = answer  # noqa: N815 - the library's names
 
             def log_message(self, *_: object) -> None:
                 pass
 
-        web = ThreadingHTTPServer(("127.0.0.1", 0), Handler)
-        web.daemon_threads = True
+        httpd = ThreadingHTTPServer(("127.0.0.1", 0), Handler)
+        httpd.daemon_threads = True
         context = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
         context.load_cert_chain(certificate)
-        web.socket = context.wrap_socket(web.socket, server_side=True)
-        threading.Thread(target=web.serve_forever, daemon=True).start()
-        running.append(web)
-        server.url = f"https://127.0.0.1:{web.server_address[1]}"
+        httpd.socket = context.wrap_socket(httpd.socket, server_side=True)
+        threading.Thread(target=httpd.serve_forever, daemon=True).start()
+        running.append(httpd)
+        server.url = f"https://127.0.0.1:{httpd.server_address[1]}"
         return server
 
     yield start
-    for web in running:
-        web.shutdown()
-        web.server_close()
+    for httpd in running:
+        httpd.shutdown()
+        httpd.server_close()
 
 
 Serve = Callable[[dict[str, tuple[int, bytes]]], Server]

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Rules for alerts: what they say, where they lead, and when they fire. The cases are in tests/alerts/, by role."""
+"""Alerting rules: annotations, runbook links and firing conditions. The test cases are in tests/alerts/, by role."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ import yaml
 from tests.unit.house.test_docs import ROOT, anchors
 
 RULES = sorted((ROOT / "roles").glob("*/meta/alerts.yml"))
-PAGES = yaml.safe_load((ROOT / "galaxy.yml").read_text(encoding="utf-8"))["repository"]
+REPOSITORY_URL = yaml.safe_load((ROOT / "galaxy.yml").read_text(encoding="utf-8"))["repository"]
 
 
 def name(path: Path) -> str:
@@ -31,26 +31,26 @@ def alerts(path: Path) -> Iterator[dict[str, Any]]:
 
 
 @pytest.mark.parametrize("path", RULES, ids=name)
-def test_an_alert_says_what_is_wrong_and_leads_to_what_helps(path: Path) -> None:
+def test_alert_has_a_severity_a_summary_and_a_valid_runbook_link(path: Path) -> None:
     for alert in alerts(path):
         assert alert["labels"]["severity"] in ("critical", "warning", "none")
         assert alert["annotations"]["summary"]
-        page, _, section = alert["annotations"]["runbook_url"].removeprefix(f"{PAGES}/").partition("#")
+        page, _, section = alert["annotations"]["runbook_url"].removeprefix(f"{REPOSITORY_URL}/").partition("#")
         assert section in anchors(ROOT / page), alert["annotations"]["runbook_url"]
 
 
 @pytest.mark.parametrize("path", RULES, ids=name)
-def test_an_alert_has_a_case_that_fires_and_one_that_does_not(path: Path) -> None:
+def test_alert_has_a_firing_and_a_non_firing_test_case(path: Path) -> None:
     cases = yaml.safe_load((ROOT / f"tests/alerts/{path.parts[-3]}.yml").read_text(encoding="utf-8"))
     expected = [case for test in cases["tests"] for case in test["alert_rule_test"]]
     for alert in {alert["alert"] for alert in alerts(path)}:
-        said = {bool(case["exp_alerts"]) for case in expected if case["alertname"] == alert}
-        assert said == ({True} if alert == "Watchdog" else {True, False}), alert
+        outcome = {bool(case["exp_alerts"]) for case in expected if case["alertname"] == alert}
+        assert outcome == ({True} if alert == "Watchdog" else {True, False}), alert
 
 
 @pytest.mark.parametrize("path", RULES, ids=name)
-def test_an_alert_tells_its_service_or_its_host(path: Path) -> None:
-    """Silences are made of these: `make silence SERVICE=redis`, and what a verb does by itself."""
+def test_alert_is_labeled_with_its_service_or_host(path: Path) -> None:
+    """Silences match on these labels: both `make silence SERVICE=redis` and those that an operation creates itself."""
     cases = yaml.safe_load((ROOT / f"tests/alerts/{path.parts[-3]}.yml").read_text(encoding="utf-8"))
     expected = [case for test in cases["tests"] for case in test["alert_rule_test"] if case["alertname"] != "Watchdog"]
     for alert in (alert for case in expected for alert in case["exp_alerts"]):
@@ -60,7 +60,7 @@ def test_an_alert_tells_its_service_or_its_host(path: Path) -> None:
 
 @pytest.mark.parametrize("path", RULES, ids=name)
 def test_groups_with_recording_rules_are_tested_in_a_fixed_order(path: Path) -> None:
-    """Otherwise promtool evaluates them in a random one."""
+    """Otherwise promtool evaluates the groups in random order."""
     groups = yaml.safe_load(path.read_text(encoding="utf-8"))["groups"]
     cases = yaml.safe_load((ROOT / f"tests/alerts/{path.parts[-3]}.yml").read_text(encoding="utf-8"))
     if len(groups) > 1 and any("record" in rule for group in groups for rule in group["rules"]):
@@ -69,25 +69,25 @@ def test_groups_with_recording_rules_are_tested_in_a_fixed_order(path: Path) -> 
 
 @pytest.fixture(scope="session")
 def promtool() -> str:
-    """The machine's own program, or that of Debian's package, which is unpacked and not installed."""
-    program = ROOT / ".cache/promtool"
-    if found := shutil.which("promtool") or (program.is_file() and str(program)):
+    """Return the installed promtool, or one extracted from the Debian package without installing it."""
+    binary = ROOT / ".cache/promtool"
+    if found := shutil.which("promtool") or (binary.is_file() and str(binary)):
         return found
-    program.parent.mkdir(exist_ok=True)
-    with TemporaryDirectory(dir=program.parent) as place:
-        for package in ("promtool", "prometheus"):  # the second one has it up to Debian 12
+    binary.parent.mkdir(exist_ok=True)
+    with TemporaryDirectory(dir=binary.parent) as directory:
+        for package in ("promtool", "prometheus"):  # up to Debian 12, promtool is in the prometheus package
             argv = ["apt-get", "download", package]
-            said = subprocess.run(argv, cwd=place, capture_output=True, text=True, check=False)
-            for archive in Path(place).glob("*.deb"):
-                subprocess.run(["dpkg-deb", "-x", archive, place], check=True)
-            if (unpacked := Path(place, "usr/bin/promtool")).is_file():
-                unpacked.replace(program)
-                return str(program)
-    pytest.skip(f"no promtool here, and apt gives none: {said.stderr.strip()}; the scenario `prometheus` has one")
+            outcome = subprocess.run(argv, cwd=directory, capture_output=True, text=True, check=False)
+            for archive in Path(directory).glob("*.deb"):
+                subprocess.run(["dpkg-deb", "-x", archive, directory], check=True)
+            if (unpacked := Path(directory, "usr/bin/promtool")).is_file():
+                unpacked.replace(binary)
+                return str(binary)
+    pytest.skip(f"no promtool here, and apt gives none: {outcome.stderr.strip()}; the scenario `prometheus` has one")
 
 
 @pytest.mark.parametrize("path", RULES, ids=name)
-def test_alerts_fire_when_they_should(path: Path, promtool: str) -> None:
-    for verb, file in (("check", path), ("test", ROOT / f"tests/alerts/{path.parts[-3]}.yml")):
-        done = subprocess.run([promtool, verb, "rules", file], capture_output=True, text=True, check=False)
-        assert done.returncode == 0, done.stdout + done.stderr
+def test_alerting_rules_pass_promtool_check_and_test(path: Path, promtool: str) -> None:
+    for subcommand, file in (("check", path), ("test", ROOT / f"tests/alerts/{path.parts[-3]}.yml")):
+        result = subprocess.run([promtool, subcommand, "rules", file], capture_output=True, text=True, check=False)
+        assert result.returncode == 0, result.stdout + result.stderr

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What the program of a backup store does with an image that it finds: the copies of a service are in it."""
+"""How the backup store script handles an existing file system image, which holds a service's backups."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ import pytest
 
 from tests import roles
 
-PROGRAM = "backup_store/files/usr/local/lib/holdfast/backup-store"
+SCRIPT = "backup_store/files/usr/local/lib/holdfast/backup-store"
 GIGABYTE = 1 << 30
 
 pytestmark = pytest.mark.skipif(
@@ -24,21 +24,21 @@ pytestmark = pytest.mark.skipif(
 
 
 @pytest.fixture
-def program(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> ModuleType:
-    """The program as a module, with directories of its own."""
-    module = roles.program(PROGRAM)
+def script(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> ModuleType:
+    """The script as a module, using temporary directories."""
+    module = roles.program(SCRIPT)
     monkeypatch.setattr(module, "IMAGES", tmp_path)
     monkeypatch.setattr(module, "HOMES", tmp_path / "homes")
     return module
 
 
 @pytest.fixture
-def image(program: ModuleType, tmp_path: Path) -> Path:
-    """An account's image with a copy in it."""
-    path, copy = tmp_path / "backup-etcd.img", tmp_path / "copy"
-    program.make_image(path, GIGABYTE, reserve=False)
-    copy.write_text("all data of a service\n")
-    program.run("debugfs", "-w", "-R", f"write {copy} copy", str(path))
+def image(script: ModuleType, tmp_path: Path) -> Path:
+    """An account's image that contains a backup."""
+    path, backup = tmp_path / "backup-etcd.img", tmp_path / "copy"
+    script.make_image(path, GIGABYTE, reserve=False)
+    backup.write_text("all data of a service\n")
+    script.run("debugfs", "-w", "-R", f"write {backup} copy", str(path))
     return path
 
 
@@ -48,65 +48,65 @@ def overwrite(image: Path, at: int, count: int) -> None:
         file.write(bytes(count))
 
 
-def leave(image: Path) -> None:
+def no_damage(image: Path) -> None:
     """No damage."""
 
 
-def lose_first_block(image: Path) -> None:
+def zero_first_block(image: Path) -> None:
     overwrite(image, 0, 4096)
 
 
-def lose_magic(image: Path) -> None:
+def zero_magic_number(image: Path) -> None:
     overwrite(image, 1024 + 0x38, 2)
 
 
-def miscount(image: Path) -> None:
-    """Free blocks that the superblock does not know of, as after a host that died; e2fsck ends with 1."""
+def corrupt_free_block_count(image: Path) -> None:
+    """Make the superblock's free block count wrong, as after a host crash; e2fsck exits with 1."""
     overwrite(image, 1024 + 0x0C, 4)
     overwrite(image, 1024 + 0x3A, 2)
 
 
-@pytest.mark.parametrize("damage", [leave, lose_first_block, lose_magic, miscount])
-def test_an_image_keeps_its_copies(program: ModuleType, image: Path, damage: Callable[[Path], None]) -> None:
+@pytest.mark.parametrize("damage", [no_damage, zero_first_block, zero_magic_number, corrupt_free_block_count])
+def test_image_repair_preserves_backups(script: ModuleType, image: Path, damage: Callable[[Path], None]) -> None:
     damage(image)
-    assert program.mend(image) == ""
-    assert program.run("debugfs", "-R", "cat copy", str(image)) == "all data of a service\n"
-    assert program.extent(str(image)) == GIGABYTE
+    assert script.mend(image) == ""
+    assert script.run("debugfs", "-R", "cat copy", str(image)) == "all data of a service\n"
+    assert script.extent(str(image)) == GIGABYTE
 
 
-def test_an_image_beyond_repair_is_put_aside_only_by_name(program: ModuleType, image: Path) -> None:
+def test_unrepairable_image_is_moved_aside_only_when_confirmed_by_name(script: ModuleType, image: Path) -> None:
     overwrite(image, 0, 200 << 20)
-    assert "e2fsck -p" in program.mend(image)
+    assert "e2fsck -p" in script.mend(image)
     declared = {"quotas": {"backup-etcd": "1G"}}
     other = [f"image/{os.uname().nodename}/backup-redis", "image/another-host/backup-etcd"]
-    assert list(program.give_up(declared, other)) == []
+    assert list(script.give_up(declared, other)) == []
     assert image.exists()
-    (said,) = program.give_up(declared, [program.name_of("backup-etcd")])
+    (message,) = script.give_up(declared, [script.name_of("backup-etcd")])
     assert not image.exists()
     (aside,) = image.parent.glob("backup-etcd.img.*")
-    assert aside.name in said
+    assert aside.name in message
 
 
-def test_a_sound_image_is_not_put_aside(program: ModuleType, image: Path) -> None:
-    assert list(program.give_up({"quotas": {"backup-etcd": "1G"}}, [program.name_of("backup-etcd")])) == []
+def test_healthy_image_is_not_moved_aside(script: ModuleType, image: Path) -> None:
+    assert list(script.give_up({"quotas": {"backup-etcd": "1G"}}, [script.name_of("backup-etcd")])) == []
     assert image.exists()
 
 
-def test_what_was_cut_off_is_made_anew(program: ModuleType, tmp_path: Path) -> None:
+def test_partially_created_image_is_recreated(script: ModuleType, tmp_path: Path) -> None:
     (tmp_path / "new.img.new").write_bytes(b"half of it")
-    program.make_image(tmp_path / "new.img", GIGABYTE, reserve=False)
-    assert program.mend(tmp_path / "new.img") == ""
+    script.make_image(tmp_path / "new.img", GIGABYTE, reserve=False)
+    assert script.mend(tmp_path / "new.img") == ""
     assert not (tmp_path / "new.img.new").exists()
 
 
 @pytest.mark.parametrize(
     ("text", "size"), [("20G", 20 << 30), ("1.5G", 3 << 29), ("5 GB", 5 << 30), ("7mib", 7 << 20), (512, 512)]
 )
-def test_sizes_as_people_write_them(program: ModuleType, text: object, size: int) -> None:
-    assert program.size(text) == size
+def test_human_readable_size_is_parsed(script: ModuleType, text: object, size: int) -> None:
+    assert script.size(text) == size
 
 
 @pytest.mark.parametrize("text", ["", "0", "much", "5 apples", "-1G"])
-def test_no_size(program: ModuleType, text: str) -> None:
+def test_invalid_size_is_rejected(script: ModuleType, text: str) -> None:
     with pytest.raises(ValueError, match="is no size"):
-        program.size(text)
+        script.size(text)

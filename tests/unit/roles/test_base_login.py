@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Who a run of `base` logs in as: its first tasks, before anything has changed."""
+"""The login user check in the first tasks of `base`, which run before any change is made."""
 
 from __future__ import annotations
 
@@ -25,17 +25,17 @@ people ansible_user=ada base_ssh_root=no
 here ansible_connection=local base_ssh_root=no
 config ansible_user= ansible_ssh_executable=./ssh ansible_become=true base_ssh_root=no
 """
-# An SSH whose own files name root: it runs what it is given here.
+# A fake ssh whose own configuration selects root. It runs the given command locally.
 SSH = """#!/bin/sh
 for command; do :; done
 PATH=.:$PATH exec sh -c "$command"
 """
 
 
-def test_a_run_as_root_is_refused_where_root_may_not_log_in(tmp_path: Path) -> None:
-    first = yaml.safe_load((ROOT / "roles/base/tasks/main.yml").read_text(encoding="utf-8"))[:2]
-    own = str(ROOT / "roles/base/vars/main.yml")
-    play = {"hosts": "all", "gather_facts": False, "vars_files": [own], "tasks": first}
+def test_run_as_root_is_refused_if_root_login_would_be_disabled(tmp_path: Path) -> None:
+    first_tasks = yaml.safe_load((ROOT / "roles/base/tasks/main.yml").read_text(encoding="utf-8"))[:2]
+    vars_file = str(ROOT / "roles/base/vars/main.yml")
+    play = {"hosts": "all", "gather_facts": False, "vars_files": [vars_file], "tasks": first_tasks}
     for name, text in {"ssh": SSH, "id": "#!/bin/sh\necho root\n"}.items():
         (tmp_path / name).write_text(text, encoding="utf-8")
         (tmp_path / name).chmod(0o755)

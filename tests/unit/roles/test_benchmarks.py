@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""docs/security-benchmarks.md: what it says is kept, the roles write."""
+"""The roles apply every setting that docs/security-benchmarks.md lists as kept."""
 
 from __future__ import annotations
 
@@ -33,11 +33,11 @@ SETTINGS = {
 }
 
 
-def test_what_is_kept_is_set(tmp_path: Path) -> None:
+def test_roles_apply_the_settings_of_controls_documented_as_kept(tmp_path: Path) -> None:
     written = set()
-    for role, (inventory, *shows) in SETTINGS.items():
-        for settings in shown(tmp_path / role, role, inventory, dict(zip("abcd", shows, strict=False))).values():
+    for role, (inventory, *expressions) in SETTINGS.items():
+        for settings in shown(tmp_path / role, role, inventory, dict(zip("abcd", expressions, strict=False))).values():
             written |= {f"{name}: {value}".lower().strip() for name, value in settings.items()}
-    told = {said.strip().lower() for row in KEPT for said in re.findall(r"`([\w-]+: .+?)`", row)}
-    assert len(told) > 20
-    assert told - written == set()
+    documented = {setting.strip().lower() for row in KEPT for setting in re.findall(r"`([\w-]+: .+?)`", row)}
+    assert len(documented) > 20
+    assert documented - written == set()

@@ -1,8 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What tasks decide before a cluster is founded or its leader is touched: their assertions, on hosts of which modules
-have said something."""
+"""The assertions that run before a cluster is bootstrapped or its leader is changed, with simulated module results."""
 
 from __future__ import annotations
 
@@ -28,32 +27,34 @@ def assertions(tasks: list[dict[str, Any]]) -> list[dict[str, Any]]:
     return [task for task in tasks if "ansible.builtin.assert" in task]
 
 
-def refused(directory: Path, file: str, hosts: dict[str, dict[str, Any]], limit: str = "all", **more: Any) -> set[str]:
-    """The hosts that the assertions of a task file stop. hosts: what was found out about each."""
+def refused(
+    directory: Path, file: str, hosts: dict[str, dict[str, Any]], limit: str = "all", **play_vars: Any
+) -> set[str]:
+    """Return the hosts that fail the assertions of a task file. `hosts` has the registered results of each host."""
     role = ROOT / "roles" / file.partition("/")[0]
     tasks = assertions(yaml.safe_load((ROOT / "roles" / file).read_text(encoding="utf-8")))
     assert tasks
     files, defaults = [str(path) for path in role.glob("vars/main.yml")], dict[str, Any]()
     for path in role.glob("defaults/main.yml"):
         defaults = yaml.safe_load(path.read_text(encoding="utf-8"))
-    play = {"hosts": "all", "gather_facts": False, "vars_files": files, "vars": more, "tasks": tasks}
+    play = {"hosts": "all", "gather_facts": False, "vars_files": files, "vars": play_vars, "tasks": tasks}
     (directory / "play.yml").write_text(json.dumps([play]), encoding="utf-8")
     inventory = {"all": {"hosts": hosts, "vars": {**defaults, "ansible_connection": "local"}}}
     (directory / "hosts.yml").write_text(yaml.safe_dump(inventory), encoding="utf-8")
-    done = subprocess.run(
+    result = subprocess.run(
         [Path(sys.executable).parent / "ansible-playbook", "-i", "hosts.yml", "--limit", limit, "play.yml"],
         env=os.environ
         | {"ANSIBLE_CONFIG": str(ROOT / "ansible.cfg"), "ANSIBLE_COLLECTIONS_PATH": str(ROOT / "collections")},
         cwd=directory, capture_output=True, text=True, check=False,
     )  # fmt: skip
-    assert "undefined" not in done.stdout, done.stdout
-    assert done.returncode in (0, 2), done.stdout + done.stderr
-    return set(re.findall(r"^  failed +(\w+)", done.stdout, re.MULTILINE))
+    assert "undefined" not in result.stdout, result.stdout
+    assert result.returncode in (0, 2), result.stdout + result.stderr
+    return set(re.findall(r"^  failed +(\w+)", result.stdout, re.MULTILINE))
 
 
 @pytest.mark.parametrize("service", ["etcd", "rabbitmq", "redis"])
-def test_no_second_cluster_is_founded(tmp_path: Path, service: str) -> None:
-    """docs/services/<service>.md, "How a host becomes a member"."""
+def test_bootstrap_is_refused_if_it_could_create_a_second_cluster(tmp_path: Path, service: str) -> None:
+    """See docs/services/<service>.md, "Bootstrap and joining"."""
     form = f"{service}/tasks/main/form.yml"
 
     def host(standing: str) -> dict[str, Any]:
@@ -67,13 +68,13 @@ def test_no_second_cluster_is_founded(tmp_path: Path, service: str) -> None:
 
 def test_the_leader_is_upgraded_last(tmp_path: Path) -> None:
     upgraded = "_common/tasks/upgraded.yml"
-    found: dict[str, dict[str, Any]] = {
+    host_vars: dict[str, dict[str, Any]] = {
         name: {"upgraded_leads": name == "db1", "__common_follower": {"changed": True, "failed": False}}
         for name in NAMES
     }
     members = {"upgraded_members": list(NAMES)}
-    assert refused(tmp_path, upgraded, found, **members) == set()
-    assert refused(tmp_path, upgraded, found, limit="db1", **members) == {"db1"}
-    assert refused(tmp_path, upgraded, found, limit="db2,db3", **members) == set()
-    found["db2"]["__common_follower"] = {"failed": True}
-    assert "db1" in refused(tmp_path, upgraded, found, **members)
+    assert refused(tmp_path, upgraded, host_vars, **members) == set()
+    assert refused(tmp_path, upgraded, host_vars, limit="db1", **members) == {"db1"}
+    assert refused(tmp_path, upgraded, host_vars, limit="db2,db3", **members) == set()
+    host_vars["db2"]["__common_follower"] = {"failed": True}
+    assert "db1" in refused(tmp_path, upgraded, host_vars, **members)

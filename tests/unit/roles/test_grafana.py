@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The files of Grafana, as a site gets them."""
+"""Grafana's configuration files, rendered for a site."""
 
 from __future__ import annotations
 
@@ -25,47 +25,52 @@ PROVIDERS = "etc/grafana/provisioning/dashboards/holdfast.yml"
 QUERIES = "etc/holdfast/grafana/queries.yml"
 
 
-def test_data_sources_for_logs_and_traces(tmp_path: Path) -> None:
+def test_data_sources_are_provisioned_for_logs_and_traces(tmp_path: Path) -> None:
     services = ("alertmanager", "prometheus", "elasticsearch", "logs", "jaeger", "grafana")
-    found = shown(tmp_path, "grafana", site(*services), {SOURCES: f"{SOURCES}.j2"}, grafana_logs="yes")
-    sources = {one["uid"]: one for one in yaml.safe_load(found[SOURCES])["datasources"]}
-    assert {one["type"] for one in sources.values()} == {"prometheus", "elasticsearch", "jaeger"}
+    rendered = shown(tmp_path, "grafana", site(*services), {SOURCES: f"{SOURCES}.j2"}, grafana_logs="yes")
+    sources = {entry["uid"]: entry for entry in yaml.safe_load(rendered[SOURCES])["datasources"]}
+    assert {entry["type"] for entry in sources.values()} == {"prometheus", "elasticsearch", "jaeger"}
     assert sources["logs-db2"]["url"] == "https://10.0.2.11:9200"
     assert sources["logs-db2"]["basicAuthUser"] == "holdfast-logs-reader"
     assert sources["jaeger-db3"]["url"] == "https://10.0.3.11:16686"
     assert sources["jaeger-db3"]["secureJsonData"]["tlsClientKey"] == "$__file{/etc/holdfast/pki/grafana/grafana.key}"
 
 
-def test_the_files(tmp_path: Path, promtool: str) -> None:
-    shows = {name: f"{name}.j2" for name in ("etc/grafana/grafana.ini", SOURCES, QUERIES, PROVIDERS)}
-    shows |= {"files": "{{ __grafana_files }}"}
-    more = {"auth.ldap": {"enabled": True}, "server": {"enable_gzip": True}}
-    shows |= {"guard": "{{ __grafana_guard }}"}
+def test_settings_data_sources_dashboards_and_queries_are_rendered(tmp_path: Path, promtool: str) -> None:
+    templates = {name: f"{name}.j2" for name in ("etc/grafana/grafana.ini", SOURCES, QUERIES, PROVIDERS)}
+    templates |= {"files": "{{ __grafana_files }}"}
+    extra_settings = {"auth.ldap": {"enabled": True}, "server": {"enable_gzip": True}}
+    templates |= {"guard": "{{ __grafana_guard }}"}
     export = {"title": "Shop", "panels": [{"datasource": "${DS}", "legendFormat": "{{host}}"}]}
     inputs = {"__inputs": [{"name": "DS", "pluginId": "prometheus"}]}
     (tmp_path / "shop.json").write_text(json.dumps(export | inputs), encoding="utf-8")
-    found = shown(
-        tmp_path, "grafana", site(*SERVICES), shows, grafana_settings=more, grafana_dashboard_files=["../*.json"]
+    rendered = shown(
+        tmp_path,
+        "grafana",
+        site(*SERVICES),
+        templates,
+        grafana_settings=extra_settings,
+        grafana_dashboard_files=["../*.json"],
     )
-    assert found["guard"]["members"]["db2"] == "https://10.0.2.11:3000/api/health"
+    assert rendered["guard"]["members"]["db2"] == "https://10.0.2.11:3000/api/health"
 
     settings = configparser.ConfigParser(interpolation=None)
-    settings.read_string(found["etc/grafana/grafana.ini"])
+    settings.read_string(rendered["etc/grafana/grafana.ini"])
     assert settings["auth.ldap"]["enabled"] == settings["server"]["enable_gzip"] == "true"
     assert settings["server"]["protocol"] == "https"
     assert settings["security"]["admin_password"] == "$__file{/etc/holdfast/grafana/password}"
 
-    sources = yaml.safe_load(found[SOURCES])["datasources"]
-    assert [one["url"] for one in sources] == [f"https://10.0.{number}.11:9090" for number in (1, 2, 3)]
-    assert [one["isDefault"] for one in sources] == [True, False, False]
+    sources = yaml.safe_load(rendered[SOURCES])["datasources"]
+    assert [entry["url"] for entry in sources] == [f"https://10.0.{number}.11:9090" for number in (1, 2, 3)]
+    assert [entry["isDefault"] for entry in sources] == [True, False, False]
     secret = sources[0]["secureJsonData"]["basicAuthPassword"]
     assert len(secret) == 32
 
-    files = found["files"]
-    directory = yaml.safe_load(found[PROVIDERS])["providers"][1]["options"]["path"]
+    files = rendered["files"]
+    directory = yaml.safe_load(rendered[PROVIDERS])["providers"][1]["options"]["path"]
     imported = json.loads(files[f"{directory}/shop.json"]["content"])
     assert imported["panels"] == [{"datasource": sources[0]["uid"], "legendFormat": "{{host}}"}]
-    readable = {path: one for path, one in files.items() if one.get("mode", "0644") == "0644"}
+    readable = {path: entry for path, entry in files.items() if entry.get("mode", "0644") == "0644"}
     assert secret not in json.dumps(readable)
     home = settings["dashboards"]["default_home_dashboard_path"]
     names = {Path(path).stem for path in files if path.startswith(str(Path(home).parent))}
@@ -73,8 +78,8 @@ def test_the_files(tmp_path: Path, promtool: str) -> None:
     assert json.loads(files[home]["content"])["uid"] == "holdfast-site"
 
     rules = tmp_path / "queries.yml"
-    rules.write_text(found[QUERIES], encoding="utf-8")
+    rules.write_text(rendered[QUERIES], encoding="utf-8")
     subprocess.run([promtool, "check", "rules", rules], capture_output=True, check=True)
-    rules.write_text(found[QUERIES].replace("sum by (job) (", "sum by job ("), encoding="utf-8")
-    done = subprocess.run([promtool, "check", "rules", rules], capture_output=True, text=True, check=False)
-    assert done.returncode and "Members that do not answer" not in done.stdout
+    rules.write_text(rendered[QUERIES].replace("sum by (job) (", "sum by job ("), encoding="utf-8")
+    result = subprocess.run([promtool, "check", "rules", rules], capture_output=True, text=True, check=False)
+    assert result.returncode and "Members that do not answer" not in result.stdout

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What the role kong renders for a host with a virtual IP and a decK file."""
+"""Kong's configuration, rendered for a host with a virtual IP and a decK file."""
 
 from __future__ import annotations
 
@@ -15,17 +15,17 @@ from tests.roles import shown, site
 pytestmark = pytest.mark.ansible
 
 
-def test_a_virtual_ip_and_a_deck_file(tmp_path: Path) -> None:
+def test_kong_config_is_rendered_for_a_virtual_ip_and_a_deck_file(tmp_path: Path) -> None:
     file = tmp_path / "kong.yml"
     file.write_text("_format_version: '3.0'\nservices: [{name: shop, url: 'http://a', tags: ['{{ a }}']}]\n")
-    shows = {"conf": "etc/kong/kong.conf.j2", "served": "{{ __kong_entities.text }}"}
-    given = {"kong_deck_files": str(file), "kong_trusted_ips": "10.0.1.0/24", "kong_admin_remote": "yes"}
-    found = shown(tmp_path, "kong", site("kong", "keepalived"), shows, **given)
+    templates = {"conf": "etc/kong/kong.conf.j2", "served": "{{ __kong_entities.text }}"}
+    role_vars = {"kong_deck_files": str(file), "kong_trusted_ips": "10.0.1.0/24", "kong_admin_remote": "yes"}
+    rendered = shown(tmp_path, "kong", site("kong", "keepalived"), templates, **role_vars)
     assert {
         "proxy_listen = 0.0.0.0:8443 ssl http2 reuseport backlog=16384",
         "status_listen = 0.0.0.0:8100 ssl",
         "admin_listen = 127.0.0.1:8444 ssl, 10.0.1.11:8444 ssl",
         "trusted_ips = 10.0.1.0/24",
         "nginx_proxy_proxy_next_upstream = error timeout",
-    } < set(found["conf"].splitlines())
-    assert json.loads(found["served"])["services"] == [{"name": "shop", "url": "http://a", "tags": ["{{ a }}"]}]
+    } < set(rendered["conf"].splitlines())
+    assert json.loads(rendered["served"])["services"] == [{"name": "shop", "url": "http://a", "tags": ["{{ a }}"]}]

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What the API server writes into its audit log."""
+"""The audit policy of the Kubernetes API server."""
 
 from __future__ import annotations
 
@@ -14,15 +14,15 @@ import yaml
 POLICY = Path(__file__).parents[3] / "roles/kubernetes/templates/etc/holdfast/kubernetes/audit.yaml.j2"
 
 
-def fits(rule: dict[str, Any], user: str, group: str, verb: str, resource: str) -> bool:
-    """Whether a rule is about a request (k8s.io/apiserver/pkg/audit/policy/checker.go, `ruleMatches`)."""
-    named = [*rule.get("users", ()), *rule.get("userGroups", ())]
-    if named and not {user, group} & set(named):
+def rule_matches(rule: dict[str, Any], user: str, group: str, verb: str, resource: str) -> bool:
+    """Return whether a rule matches a request (k8s.io/apiserver/pkg/audit/policy/checker.go, `ruleMatches`)."""
+    subjects = [*rule.get("users", ()), *rule.get("userGroups", ())]
+    if subjects and not {user, group} & set(subjects):
         return False
     if verb not in rule.get("verbs", [verb]) or "nonResourceURLs" in rule:
         return False
     return "resources" not in rule or any(
-        one["group"] == "" and resource in one.get("resources", [resource]) for one in rule["resources"]
+        entry["group"] == "" and resource in entry.get("resources", [resource]) for entry in rule["resources"]
     )
 
 
@@ -36,6 +36,8 @@ def fits(rule: dict[str, Any], user: str, group: str, verb: str, resource: str) 
         ("system:node:db1", "system:nodes", "get", "pods", "None"),
     ],
 )
-def test_the_first_rule_that_fits(user: str, group: str, verb: str, resource: str, level: str) -> None:  # noqa: PLR0917
+def test_first_matching_audit_rule_has_the_expected_level(
+    user: str, group: str, verb: str, resource: str, level: str
+) -> None:  # noqa: PLR0917
     rules = yaml.safe_load(POLICY.read_text(encoding="utf-8").partition("\n")[2])["rules"]
-    assert next(rule["level"] for rule in rules if fits(rule, user, group, verb, resource)) == level
+    assert next(rule["level"] for rule in rules if rule_matches(rule, user, group, verb, resource)) == level

@@ -14,29 +14,29 @@ from tests.roles import shown, site
 pytestmark = pytest.mark.ansible
 
 
-def test_loki_keeps_what_is_declared_and_lets_nobody_delete(tmp_path: Path) -> None:
-    given = {"loki_storage": {"s3": {"bucketnames": "logs"}}, "loki_keep": {"long": "12w", "short": "3"}}
-    made = shown(tmp_path, "loki", site("loki"), {"all": "{{ __loki_configuration }}"}, **given)["all"]
-    limits = made["limits_config"]
+def test_loki_applies_the_declared_retention_and_disables_deletion(tmp_path: Path) -> None:
+    role_vars = {"loki_storage": {"s3": {"bucketnames": "logs"}}, "loki_keep": {"long": "12w", "short": "3"}}
+    rendered = shown(tmp_path, "loki", site("loki"), {"all": "{{ __loki_configuration }}"}, **role_vars)["all"]
+    limits = rendered["limits_config"]
     assert limits["retention_period"] == "2016h"
     assert [stream["period"] for stream in limits["retention_stream"]] == ["72h", "8760h"]
     assert limits["deletion_mode"] == "disabled"
-    assert made["ingester"]["lifecycler"]["readiness_check_ring_health"] is False
+    assert rendered["ingester"]["lifecycler"]["readiness_check_ring_health"] is False
 
 
-def test_the_collector_takes_units_and_finds_paths_that_would_break_its_unit(tmp_path: Path) -> None:
+def test_collector_parses_units_and_flags_paths_unsafe_for_systemd(tmp_path: Path) -> None:
     invalid = ["shop.log", "/srv/100%", "/srv/a b", "/srv/a:b", "/srv/a\\b", "/srv/it's"]
-    files = ["/var/log/a:b/*.log", "/var/logs/shop/v*/x.log", invalid[0], *(f"{one}/*.log" for one in invalid[1:])]
-    given = {"collector_files": dict.fromkeys(files, "shop"), "collector_queue": "2GiB", "collector_slow": "1.5s"}
-    shows = {
+    files = ["/var/log/a:b/*.log", "/var/logs/shop/v*/x.log", invalid[0], *(f"{path}/*.log" for path in invalid[1:])]
+    role_vars = {"collector_files": dict.fromkeys(files, "shop"), "collector_queue": "2GiB", "collector_slow": "1.5s"}
+    expressions = {
         "invalid": "{{ __collector_invalid }}",
         "mounts": "{{ __collector_mounts }}",
         "queue": "{{ __collector_delivery.sending_queue.queue_size }}",
         "search": "{{ __collector_search_loki }}",
         "slow": "{{ __collector_sampling.policies[1].latency.threshold_ms }}",
     }
-    made = shown(tmp_path, "collector", site("loki"), shows, **given)
-    assert made["invalid"] == invalid
-    assert [one for one in made["mounts"] if one.startswith("/var")] == ["/var/logs/shop"]
-    assert made["search"]["members"]["db2"] == "https://10.0.2.11:3100"
-    assert (made["queue"], made["slow"]) == (2 << 30, 1500)
+    rendered = shown(tmp_path, "collector", site("loki"), expressions, **role_vars)
+    assert rendered["invalid"] == invalid
+    assert [path for path in rendered["mounts"] if path.startswith("/var")] == ["/var/logs/shop"]
+    assert rendered["search"]["members"]["db2"] == "https://10.0.2.11:3100"
+    assert (rendered["queue"], rendered["slow"]) == (2 << 30, 1500)

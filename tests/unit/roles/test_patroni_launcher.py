@@ -22,12 +22,12 @@ class Config:
         config["ttl"] = max(20, config["ttl"])
 
 
-def said(data: Any, status_code: int | None = None) -> Any:
-    """What Patroni takes an answer of etcd for."""
+def error_text(data: Any, status_code: int | None = None) -> Any:
+    """Return the error that Patroni extracts from an etcd response."""
     return data.get("error") if isinstance(data, dict) else data
 
 
-class Interface:
+class FakeRestApiServer:
     def __init__(self, roots: Path | None) -> None:
         self._RestApiServer__ssl_options = {} if roots is None else {"cafile": str(roots)}
 
@@ -42,7 +42,7 @@ class Interface:
         self.new = self._RestApiServer__protocol == "https" and self.get_certificate_serial_number()
 
     def reload_config(self, _: dict[str, str]) -> None:
-        """As Patroni 4.0: it looks for no certificate of its own."""
+        """Like Patroni 4.0, do not check for a new certificate."""
         self.served = getattr(self, "new", None) or ""
 
 
@@ -59,18 +59,18 @@ class EtcdClient:
 
 @pytest.fixture
 def launcher(monkeypatch: pytest.MonkeyPatch) -> Any:
-    """The launcher, beside as much of a Patroni as it touches."""
+    """The launcher, loaded with stubs for the parts of Patroni that it patches."""
     parts: dict[str, dict[str, Any]] = {
         "patroni": {},
         "patroni.postgresql": {"STOP_POLLING_INTERVAL": 1},
         "patroni.ha": {},
         "patroni.dcs": {},
         "patroni.dcs.etcd3": {
-            "_raise_for_data": said,
+            "_raise_for_data": error_text,
             "Etcd3ClientError": EtcdError,
             "Etcd3Client": type("Etcd3Client", (EtcdClient,), dict(vars(EtcdClient))),
         },
-        "patroni.api": {"RestApiServer": type("RestApiServer", (Interface,), dict(vars(Interface)))},
+        "patroni.api": {"RestApiServer": type("RestApiServer", (FakeRestApiServer,), dict(vars(FakeRestApiServer)))},
         "patroni.__main__": {"main": None},
         "patroni.config": {"Config": type("Config", (Config,), dict(vars(Config)))},
     }
@@ -86,7 +86,7 @@ def launcher(monkeypatch: pytest.MonkeyPatch) -> Any:
 
 
 @pytest.mark.parametrize(
-    ("given", "ttl"),
+    ("timeouts", "ttl"),
     [
         ({"ttl": 12, "loop_wait": 2, "retry_timeout": 5}, 12),
         ({"ttl": 11, "loop_wait": 2, "retry_timeout": 5}, 20),
@@ -94,13 +94,15 @@ def launcher(monkeypatch: pytest.MonkeyPatch) -> Any:
         ({"ttl": 30, "loop_wait": 10, "retry_timeout": 10}, 30),
     ],
 )
-def test_a_lease_is_taken_as_it_is_when_it_keeps_the_rule(launcher: Any, given: dict[str, int], ttl: int) -> None:
-    launcher.Config()._validate_and_adjust_timeouts(given)
-    assert given["ttl"] == ttl
+def test_short_ttl_is_accepted_only_if_it_satisfies_the_lease_rule(
+    launcher: Any, timeouts: dict[str, int], ttl: int
+) -> None:
+    launcher.Config()._validate_and_adjust_timeouts(timeouts)
+    assert timeouts["ttl"] == ttl
 
 
 class Ha:
-    """A replica of a cluster that gets its leader, and then that leader's promotion, after so many looks."""
+    """A replica that sees a new leader after `locked` polls, and that leader's promotion after `promoted` polls."""
 
     def __init__(self, clock: Any, locked: float = 0, promoted: float = 0) -> None:
         self.clock, self.locked, self.promoted, self.looks = clock, locked, promoted, 0
@@ -133,7 +135,7 @@ class Ha:
         ({"locked": -1}, 2),
     ],
 )
-def test_a_replica_waits_for_the_new_leader_and_no_longer(
+def test_replica_stops_waiting_once_the_new_leader_is_promoted(
     launcher: Any, monkeypatch: pytest.MonkeyPatch, cluster: dict[str, float], seconds: float
 ) -> None:
     now = [0.0]
@@ -146,16 +148,16 @@ def test_a_replica_waits_for_the_new_leader_and_no_longer(
     ha.process_unhealthy_cluster()
     assert now[0] == pytest.approx(seconds)
     ha.process_sync_replication()
-    assert now[0] == pytest.approx(seconds + 2), "any other wait is Patroni's own"
+    assert now[0] == pytest.approx(seconds + 2), "Patroni's other sleeps are unchanged"
     assert ha.clock.time() == 7.0
 
 
-def test_the_end_of_the_server_is_looked_for_often(launcher: Any) -> None:
+def test_server_shutdown_is_polled_more_than_once_a_second(launcher: Any) -> None:
     assert sys.modules["patroni.postgresql"].STOP_POLLING_INTERVAL == launcher.OFTEN < 1
 
 
 @pytest.mark.parametrize(
-    ("answer", "heard"),
+    ("body", "expected"),
     [
         ({"code": 3, "message": "the revision is old"}, "the revision is old"),
         ({"error": "no leader", "message": "other", "code": 14}, "no leader"),
@@ -163,44 +165,47 @@ def test_the_end_of_the_server_is_looked_for_often(launcher: Any) -> None:
         ("no JSON", "no JSON"),
     ],
 )
-def test_what_etcd_complains_of_is_heard(launcher: Any, answer: Any, heard: Any) -> None:
-    assert launcher.etcd3._raise_for_data(answer, 400) == heard
+def test_etcd_error_is_read_from_the_error_or_message_field(launcher: Any, body: Any, expected: Any) -> None:
+    assert launcher.etcd3._raise_for_data(body, 400) == expected
 
 
-def test_other_roots_are_taken_for_another_certificate(launcher: Any, tmp_path: Path) -> None:
+def test_changed_ca_bundle_counts_as_a_certificate_change(launcher: Any, tmp_path: Path) -> None:
     roots = tmp_path / "ca.crt"
-    interface = launcher.api.RestApiServer(roots)
-    assert interface.get_certificate_serial_number() == "0A"  # missing
+    server = launcher.api.RestApiServer(roots)
+    assert server.get_certificate_serial_number() == "0A"  # missing
     seen = set()
     for text in ("old", "old\nnew", "old\nnew", "new"):
         roots.write_text(text)
-        seen.add(interface.get_certificate_serial_number())
+        seen.add(server.get_certificate_serial_number())
     assert len(seen) == 3
     assert launcher.api.RestApiServer(None).get_certificate_serial_number() == "0A"
 
 
-def test_a_new_certificate_counts_when_the_settings_are_new_as_well(launcher: Any, tmp_path: Path) -> None:
+def test_tls_change_is_applied_when_the_config_changes_at_the_same_time(launcher: Any, tmp_path: Path) -> None:
     roots = tmp_path / "ca.crt"
     roots.write_text("old")
-    interface = launcher.api.RestApiServer(roots)
-    before = interface.served
+    server = launcher.api.RestApiServer(roots)
+    before = server.served
     roots.write_text("new")
-    interface.reload_config({"listen": "elsewhere"})
-    assert interface.served not in ("", before)
+    server.reload_config({"listen": "elsewhere"})
+    assert server.served not in ("", before)
 
 
-def test_a_member_of_etcd_that_stops_is_no_answer(launcher: Any) -> None:
+def test_response_of_a_stopping_etcd_member_is_a_connection_error(launcher: Any) -> None:
     client = launcher.etcd3.Etcd3Client()
     assert client._handle_server_response("fine") == "fine"
-    for said in ("malformed header: missing HTTP content-type", "server closed the stream without sending trailers"):
-        with pytest.raises(ConnectionError, match=said):
-            client._handle_server_response(f"<Unknown error: '{said}', code: 2>")
+    for error_text in (
+        "malformed header: missing HTTP content-type",
+        "server closed the stream without sending trailers",
+    ):
+        with pytest.raises(ConnectionError, match=error_text):
+            client._handle_server_response(f"<Unknown error: '{error_text}', code: 2>")
     with pytest.raises(EtcdError, match="lease not found"):
         client._handle_server_response("lease not found")
 
 
-def test_tokens_stay_out_of_the_log(launcher: Any, caplog: pytest.LogCaptureFixture) -> None:
-    """What Patroni 4.0 and 4.1 log in patroni/dcs/etcd3.py, `handle_auth_errors`."""
+def test_auth_tokens_are_not_logged(launcher: Any, caplog: pytest.LogCaptureFixture) -> None:
+    """Patroni 4.0 and 4.1 log these messages in `handle_auth_errors` (patroni/dcs/etcd3.py)."""
     logger = logging.getLogger("patroni.dcs.etcd3")
     logger.error("Invalid auth token: %s", "eyJhbGciOi.secret")
     logger.error("retry = %s", 2)

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The decisions of the program that backs up PostgreSQL: what is due, what goes, who is asked, what is offered."""
+"""The logic of the PostgreSQL backup script: scheduling, retention, backup store selection and WAL archiving."""
 
 from __future__ import annotations
 
@@ -15,14 +15,14 @@ from typing import Any
 import pytest
 
 ROOT = Path(__file__).parents[3]
-PROGRAM = ROOT / "roles/postgresql/files/usr/local/lib/holdfast/pgbackrest_postgresql.py"
+SCRIPT = ROOT / "roles/postgresql/files/usr/local/lib/holdfast/pgbackrest_postgresql.py"
 NOW = datetime(2026, 11, 21, 12, 0, tzinfo=UTC)  # a Saturday
 
 
 @pytest.fixture(scope="module")
-def program() -> ModuleType:
-    """The program as a module."""
-    spec = importlib.util.spec_from_file_location("postgresql_backup", PROGRAM)
+def script() -> ModuleType:
+    """The script as a module."""
+    spec = importlib.util.spec_from_file_location("postgresql_backup", SCRIPT)
     assert spec is not None
     assert spec.loader is not None
     module = importlib.util.module_from_spec(spec)
@@ -30,10 +30,10 @@ def program() -> ModuleType:
     return module
 
 
-def copies(*ages: timedelta, kind: str = "full") -> list[dict[str, Any]]:
-    """Copies that were finished so long ago, oldest first; the label is the moment."""
-    moments = sorted(NOW - age for age in ages)
-    return [{"label": f"{at:%m-%d %H}", "type": kind, "timestamp": {"stop": at.timestamp()}} for at in moments]
+def backups_aged(*ages: timedelta, kind: str = "full") -> list[dict[str, Any]]:
+    """Return backups that finished the given times ago, oldest first, labeled with their stop time."""
+    stop_times = sorted(NOW - age for age in ages)
+    return [{"label": f"{at:%m-%d %H}", "type": kind, "timestamp": {"stop": at.timestamp()}} for at in stop_times]
 
 
 def days(*numbers: float) -> list[timedelta]:
@@ -41,133 +41,140 @@ def days(*numbers: float) -> list[timedelta]:
 
 
 @pytest.mark.parametrize(
-    ("backups", "surplus", "whole"),
+    ("backups", "expired", "wal_retention"),
     [
-        pytest.param([], [], 1, id="none"),
-        pytest.param(copies(*days(0)), [], 1, id="the first"),
-        pytest.param(copies(*days(0, 1, 6.9)), [], 3, id="all within the span"),
-        # Where a restore to seven days ago begins stays, with its WAL.
-        pytest.param(copies(*days(0, 6.9, 7.1)), [], 3, id="one before the span"),
-        # Monday 9 November to Saturday 14: the first stays for its week, the last for the span.
+        pytest.param([], [], 1, id="no backups"),
+        pytest.param(backups_aged(*days(0)), [], 1, id="first backup"),
+        pytest.param(backups_aged(*days(0, 1, 6.9)), [], 3, id="all within the recovery window"),
+        # The backup that a restore to seven days ago starts from is kept, with its WAL.
+        pytest.param(backups_aged(*days(0, 6.9, 7.1)), [], 3, id="one before the recovery window"),
+        # Monday, November 9 to Saturday, November 14: the first is the weekly backup, the last starts the window.
         pytest.param(
-            copies(*days(0, 7.1, 8, 9, 10, 11, 12)), ["11-10 12", "11-11 12", "11-12 12", "11-13 12"], 2, id="a week"
+            backups_aged(*days(0, 7.1, 8, 9, 10, 11, 12)),
+            ["11-10 12", "11-11 12", "11-12 12", "11-13 12"],
+            2,
+            id="a week",
         ),
-        # Sunday 8 November belongs to the week before.
-        pytest.param(copies(*days(0, 7.1, 12, 13)), [], 2, id="two weeks"),
-        pytest.param(copies(*days(0, 7.1, 8, 8.1), kind="incr"), [], 1, id="only full copies count"),
+        # Sunday, November 8 belongs to the previous week.
+        pytest.param(backups_aged(*days(0, 7.1, 12, 13)), [], 2, id="two weeks"),
+        pytest.param(backups_aged(*days(0, 7.1, 8, 8.1), kind="incr"), [], 1, id="only full backups count"),
     ],
 )
-def test_what_is_given_up(program: ModuleType, backups: list[dict[str, Any]], surplus: list[str], whole: int) -> None:
-    assert program.thin(backups, NOW.timestamp(), 7) == (surplus, whole)
-
-
-def test_three_months_of_copies_every_six_hours_leave_a_week_of_them_and_one_of_each_week_before(
-    program: ModuleType,
+def test_retention_keeps_the_recovery_window_and_weekly_backups(
+    script: ModuleType, backups: list[dict[str, Any]], expired: list[str], wal_retention: int
 ) -> None:
-    held: list[dict[str, Any]] = []
+    assert script.thin(backups, NOW.timestamp(), 7) == (expired, wal_retention)
+
+
+def test_90_days_of_six_hourly_backups_leave_one_week_plus_weeklies(
+    script: ModuleType,
+) -> None:
+    stored: list[dict[str, Any]] = []
     now = NOW - timedelta(days=90)
     while now <= NOW:
-        held.append({"label": f"{now:%m-%d %H}", "type": "full", "timestamp": {"stop": now.timestamp()}})
-        surplus, whole = program.thin(held, now.timestamp(), 7)
-        held = [backup for backup in held if backup["label"] not in surplus]
+        stored.append({"label": f"{now:%m-%d %H}", "type": "full", "timestamp": {"stop": now.timestamp()}})
+        expired, wal_retention = script.thin(stored, now.timestamp(), 7)
+        stored = [backup for backup in stored if backup["label"] not in expired]
         now += timedelta(hours=6)
-    recent = [backup for backup in held if backup["timestamp"]["stop"] >= (NOW - timedelta(days=7)).timestamp()]
-    weeks = [datetime.fromtimestamp(backup["timestamp"]["stop"], UTC).isocalendar()[:2] for backup in held]
+    recent = [backup for backup in stored if backup["timestamp"]["stop"] >= (NOW - timedelta(days=7)).timestamp()]
+    weeks = [datetime.fromtimestamp(backup["timestamp"]["stop"], UTC).isocalendar()[:2] for backup in stored]
     assert len(recent) == 29
-    assert whole == 30
-    # The first copy of each week, and the last one before the span.
+    assert wal_retention == 30
+    # The first backup of each week, and the last backup before the recovery window.
     assert len(set(weeks)) == 14
-    assert len(held) - len(recent) == 13 + 1
+    assert len(stored) - len(recent) == 13 + 1
 
 
 @pytest.mark.parametrize(
     ("backups", "missed", "due"),
     [
         ([], False, True),
-        (copies(timedelta(hours=5, minutes=49)), False, False),
-        (copies(timedelta(hours=5, minutes=50)), False, True),
-        (copies(timedelta(hours=30), timedelta(hours=1)), False, False),
-        (copies(timedelta(hours=1)), True, True),
-        (copies(timedelta(hours=1), kind="diff"), False, True),
+        (backups_aged(timedelta(hours=5, minutes=49)), False, False),
+        (backups_aged(timedelta(hours=5, minutes=50)), False, True),
+        (backups_aged(timedelta(hours=30), timedelta(hours=1)), False, False),
+        (backups_aged(timedelta(hours=1)), True, True),
+        (backups_aged(timedelta(hours=1), kind="diff"), False, True),
     ],
 )
-def test_what_is_due(program: ModuleType, backups: list[dict[str, Any]], missed: bool, due: bool) -> None:
-    assert program.due(backups, NOW.timestamp(), 6 * 3600, missed=missed) is due
+def test_full_backup_is_due_after_the_interval_or_missed_wal(
+    script: ModuleType, backups: list[dict[str, Any]], missed: bool, due: bool
+) -> None:
+    assert script.due(backups, NOW.timestamp(), 6 * 3600, missed=missed) is due
 
 
-def test_who_is_left_out(program: ModuleType) -> None:
-    assert program.left_out({"a": {"tried": 1000}, "b": {"tried": 400}, "c": {"tried": 0}}, 1599) == {"a"}
+def test_recently_failed_backup_store_is_skipped(script: ModuleType) -> None:
+    assert script.left_out({"a": {"tried": 1000}, "b": {"tried": 400}, "c": {"tried": 0}}, 1599) == {"a"}
 
 
 HISTORY = "1\t0/5000000\tno recovery target specified\n\n2\t0/A1000028\tno recovery target specified\n"
 
 
-def test_where_a_timeline_ended(program: ModuleType) -> None:
-    assert program.switched(HISTORY) == (2, 0xA1)
-    assert program.switched("1\t3/12345678\twhy\n") == (1, 0x312)
+def test_history_file_gives_the_parent_timeline_and_switch_segment(script: ModuleType) -> None:
+    assert script.switched(HISTORY) == (2, 0xA1)
+    assert script.switched("1\t3/12345678\twhy\n") == (1, 0x312)
     with pytest.raises(ValueError, match="no line"):
-        program.switched("# nothing\n")
+        script.switched("# nothing\n")
 
 
-def test_what_a_new_leader_offers(program: ModuleType) -> None:
+def test_new_leader_archives_complete_segments_of_the_old_timeline(script: ModuleType) -> None:
     names = [
         "00000002000000000000009F",
         "0000000200000000000000A0",
-        "0000000200000000000000A1",  # the timeline ended in it: it goes as .partial
-        "0000000200000000000000A2",  # made in advance
+        "0000000200000000000000A1",  # the timeline ended in this segment, so it is archived as .partial
+        "0000000200000000000000A2",  # preallocated
         "0000000300000000000000A1",
         "00000001000000000000009E",
         "00000003.history",
         "archive_status",
     ]
-    assert program.unarchived(names, 2, 0xA1) == ["00000002000000000000009F", "0000000200000000000000A0"]
-    assert program.number("000000020000000300000012") == 0x312
+    assert script.unarchived(names, 2, 0xA1) == ["00000002000000000000009F", "0000000200000000000000A0"]
+    assert script.number("000000020000000300000012") == 0x312
 
 
 class Stores:
-    """pgBackRest with two stores, of which some are down; it notes what was pushed where."""
+    """A fake pgBackRest with two backup stores, some of them down. It records the target of each push."""
 
-    def __init__(self, program: ModuleType, *down: str) -> None:
-        self.failed = program.Failed
+    def __init__(self, script: ModuleType, *down: str) -> None:
+        self.failed = script.Failed
         self.down = set(down)
         self.calls: list[str] = []
 
     def __call__(self, config: str, *_: str) -> str:
-        asked = {"a", "b"} if "stores/" not in config else {Path(config).stem}
-        self.calls.append("all" if len(asked) == 2 else min(asked))
-        if asked & self.down:
+        targets = {"a", "b"} if "stores/" not in config else {Path(config).stem}
+        self.calls.append("all" if len(targets) == 2 else min(targets))
+        if targets & self.down:
             raise self.failed("unable to connect")
         return ""
 
 
 @pytest.fixture
-def given(program: ModuleType, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> dict[str, Any]:
-    """Two stores, room for four files, eight at most."""
-    monkeypatch.setattr(program, "STATE", tmp_path)
+def settings(script: ModuleType, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> dict[str, Any]:
+    """Two backup stores; a failing store may delay four WAL files, and at most eight may queue."""
+    monkeypatch.setattr(script, "STATE", tmp_path)
     (tmp_path / "pg_wal/archive_status").mkdir(parents=True)
     return {"stanza": "x", "stores": ["a", "b"], "data": str(tmp_path), "hold": 4 << 24, "limit": 8 << 24}
 
 
-def wait_for(given: dict[str, Any], number: int) -> None:
-    """Let so many files wait."""
+def queue_wal_files(settings: dict[str, Any], number: int) -> None:
+    """Mark `number` WAL files as ready for archiving."""
     for index in range(number):
-        Path(given["data"], f"pg_wal/archive_status/{index}.ready").touch()
+        Path(settings["data"], f"pg_wal/archive_status/{index}.ready").touch()
 
 
 @pytest.mark.parametrize(
     ("down", "files", "status", "calls", "missed"),
     [
-        pytest.param([], 1, 0, ["all"], [], id="all take it"),
-        pytest.param(["b"], 3, 1, ["all"], [], id="one is down, a little waits"),
-        pytest.param(["b"], 4, 0, ["all", "a", "b"], ["b"], id="one is down, the other goes on"),
-        pytest.param(["a", "b"], 7, 1, ["all", "a", "b"], [], id="all are down, all waits"),
-        pytest.param(["a", "b"], 8, 0, ["all", "a", "b"], ["a", "b"], id="all are down, the server goes on"),
+        pytest.param([], 1, 0, ["all"], [], id="all stores up"),
+        pytest.param(["b"], 3, 1, ["all"], [], id="one store down, short queue waits"),
+        pytest.param(["b"], 4, 0, ["all", "a", "b"], ["b"], id="one store down, archiving continues to the other"),
+        pytest.param(["a", "b"], 7, 1, ["all", "a", "b"], [], id="all stores down, WAL queues"),
+        pytest.param(["a", "b"], 8, 0, ["all", "a", "b"], ["a", "b"], id="all stores down, WAL dropped at the limit"),
     ],
 )
-def test_archiving(
-    program: ModuleType,
+def test_wal_archiving_skips_failed_stores_once_the_queue_is_full(
+    script: ModuleType,
     monkeypatch: pytest.MonkeyPatch,
-    given: dict[str, Any],
+    settings: dict[str, Any],
     *,
     down: list[str],
     files: int,
@@ -175,35 +182,35 @@ def test_archiving(
     calls: list[str],
     missed: list[str],
 ) -> None:
-    stores = Stores(program, *down)
-    monkeypatch.setattr(program, "pgbackrest", stores)
-    wait_for(given, files)
-    assert program.archive(given, "pg_wal/000000010000000000000001") == status
+    stores = Stores(script, *down)
+    monkeypatch.setattr(script, "pgbackrest", stores)
+    queue_wal_files(settings, files)
+    assert script.archive(settings, "pg_wal/000000010000000000000001") == status
     assert stores.calls == calls
-    assert sorted(program.read("missed.json")) == missed
+    assert sorted(script.read("missed.json")) == missed
 
 
-def test_a_store_that_comes_back_gets_wal_again_and_stays_marked_until_its_next_copy(
-    program: ModuleType, monkeypatch: pytest.MonkeyPatch, given: dict[str, Any]
+def test_recovered_store_receives_wal_again_but_stays_marked_as_missed(
+    script: ModuleType, monkeypatch: pytest.MonkeyPatch, settings: dict[str, Any]
 ) -> None:
-    stores = Stores(program, "b")
-    monkeypatch.setattr(program, "pgbackrest", stores)
-    wait_for(given, 4)
+    stores = Stores(script, "b")
+    monkeypatch.setattr(script, "pgbackrest", stores)
+    queue_wal_files(settings, 4)
     for _ in range(2):
-        assert program.archive(given, "pg_wal/000000010000000000000001") == 0
-    assert stores.calls == ["all", "a", "b", "a"]  # b is left out for a while
+        assert script.archive(settings, "pg_wal/000000010000000000000001") == 0
+    assert stores.calls == ["all", "a", "b", "a"]  # b is skipped for a while
     stores.down.clear()
-    held = program.read("missed.json")
-    held["b"]["tried"] = 0
-    program.write("missed.json", json.dumps(held))
-    assert program.archive(given, "pg_wal/000000010000000000000002") == 0
+    stored = script.read("missed.json")
+    stored["b"]["tried"] = 0
+    script.write("missed.json", json.dumps(stored))
+    assert script.archive(settings, "pg_wal/000000010000000000000002") == 0
     assert stores.calls[4:] == ["all"]
-    assert "until" in program.read("missed.json")["b"]
+    assert "until" in script.read("missed.json")["b"]
 
 
-def test_metrics(program: ModuleType) -> None:
-    copy = {"label": "x", "stop": 1800000000, "seconds": 6.1, "bytes": 31, "stored_bytes": 4}
-    text = program.metrics("lab", {"a": copy, "b": {"error": "down"}}, 86400)
+def test_metrics_report_backup_status_per_store(script: ModuleType) -> None:
+    backup_info = {"label": "x", "stop": 1800000000, "seconds": 6.1, "bytes": 31, "stored_bytes": 4}
+    text = script.metrics("lab", {"a": backup_info, "b": {"error": "down"}}, 86400)
     labels = 'service="postgresql",stanza="lab",store='
     assert f'holdfast_backup_success{{{labels}"a"}} 1\nholdfast_backup_success{{{labels}"b"}} 0\n' in text
     assert text.count("_duration_seconds{") == 1
@@ -211,60 +218,72 @@ def test_metrics(program: ModuleType) -> None:
     assert text.endswith("\n")
 
 
-def test_a_new_cluster_costs_an_older_one_none_of_its_wal(program: ModuleType) -> None:
-    held = [
-        copy | {"database": {"id": number}}
+def test_new_cluster_does_not_expire_the_wal_of_a_previous_cluster(script: ModuleType) -> None:
+    stored = [
+        backup_info | {"database": {"id": number}}
         for number, ages in ((1, (3, 2, 1)), (2, (0,)))
-        for copy in copies(*days(*ages))
+        for backup_info in backups_aged(*days(*ages))
     ]
-    known = {"db": [{"id": 1, "system-id": 71}, {"id": 2, "system-id": 72}], "backup": held, "archive": []}
-    assert program.thin_all(known, NOW.timestamp(), 7) == ([], 3)
+    known = {"db": [{"id": 1, "system-id": 71}, {"id": 2, "system-id": 72}], "backup": stored, "archive": []}
+    assert script.thin_all(known, NOW.timestamp(), 7) == ([], 3)
 
 
-def test_a_damaged_copy_takes_no_sound_one_s_place(program: ModuleType) -> None:
-    held = copies(*days(0, 7.1, 8, 11))
-    for place in (0, 2):  # the first of its week, and the last before the span
-        held[place]["error"] = True
-    assert program.thin(held, NOW.timestamp(), 7) == ([held[0]["label"], held[2]["label"]], 2)
+def test_damaged_backup_is_not_retained_in_place_of_a_valid_one(script: ModuleType) -> None:
+    stored = backups_aged(*days(0, 7.1, 8, 11))
+    for position in (0, 2):  # the first of its week, and the last before the recovery window
+        stored[position]["error"] = True
+    assert script.thin(stored, NOW.timestamp(), 7) == ([stored[0]["label"], stored[2]["label"]], 2)
 
 
-def named(timeline: int, *places: int) -> set[str]:
-    return {f"{timeline:08X}{place >> 8:08X}{place & 255:08X}" for place in places}
+def segment_names(timeline: int, *positions: int) -> set[str]:
+    return {f"{timeline:08X}{position >> 8:08X}{position & 255:08X}" for position in positions}
 
 
 @pytest.mark.parametrize(
     ("names", "missing"),
     [
-        pytest.param(named(1, 254, 255, 256, 257), set(), id="whole"),
-        pytest.param(named(1, 250, 254, 255, 256), set(), id="a hole before the oldest copy of which all is kept"),
-        pytest.param(named(1, 254, 256), named(1, 255), id="a hole"),
-        pytest.param(named(1, 255, 256), named(1, 254), id="the first one"),
-        pytest.param(named(1, 254, 255) | named(2, 256, 257), set(), id="a failover"),
-        pytest.param(named(1, 254) | named(2, 256, 257), named(2, 255), id="what the dead leader did not archive"),
-        pytest.param(named(1, *range(254, 270)) | named(2, 256, 257), set(), id="a restore that went back"),
-        pytest.param(named(1, *range(254, 270)) | named(2, 256, 258), named(2, 257), id="a hole after it"),
+        pytest.param(segment_names(1, 254, 255, 256, 257), set(), id="no gap"),
+        pytest.param(
+            segment_names(1, 250, 254, 255, 256), set(), id="gap before the oldest backup with full WAL retention"
+        ),
+        pytest.param(segment_names(1, 254, 256), segment_names(1, 255), id="gap"),
+        pytest.param(segment_names(1, 255, 256), segment_names(1, 254), id="first segment missing"),
+        pytest.param(segment_names(1, 254, 255) | segment_names(2, 256, 257), set(), id="failover"),
+        pytest.param(
+            segment_names(1, 254) | segment_names(2, 256, 257),
+            segment_names(2, 255),
+            id="segment that the failed leader did not archive",
+        ),
+        pytest.param(
+            segment_names(1, *range(254, 270)) | segment_names(2, 256, 257), set(), id="point-in-time restore"
+        ),
+        pytest.param(
+            segment_names(1, *range(254, 270)) | segment_names(2, 256, 258),
+            segment_names(2, 257),
+            id="gap after a restore",
+        ),
     ],
 )
-def test_a_gap_in_the_archive(program: ModuleType, names: set[str], missing: set[str]) -> None:
-    assert program.gap(names, *named(1, 254)) == "".join(missing)
+def test_gap_returns_the_first_missing_wal_segment(script: ModuleType, names: set[str], missing: set[str]) -> None:
+    assert script.gap(names, *segment_names(1, 254)) == "".join(missing)
 
 
-def test_a_standby_gets_from_the_stores_what_the_leader_can_not_give(program: ModuleType) -> None:
-    """Each step: when it asks, for which segment, whether the stores are asked, and whether one has it."""
+def test_standby_fetches_wal_from_stores_when_the_leader_cannot_send_it(script: ModuleType) -> None:
+    """Each step: request time, segment number, whether the stores are queried, and whether a store has the segment."""
     steps = [
-        *((now, 7, False, False) for now in range(0, 60, 5)),  # streaming has ended: a failover, most of the time
-        (61, 7, True, True),  # nobody streams it
-        (100, 8, True, True),  # the replay of a segment can take long
+        *((now, 7, False, False) for now in range(0, 60, 5)),  # streaming has stopped, usually because of a failover
+        (61, 7, True, True),  # no member streams the segment
+        (100, 8, True, True),  # replaying a segment can take a long time
         *((now, 9, True, False) for now in range(101, 120, 5)),  # the end of the archive: the leader has the rest
         *((now, 9, False, False) for now in range(120, 180, 5)),
         (180, 9, True, False),
-        (300, 9, False, False),  # long after
+        (300, 9, False, False),  # much later
     ]
     state: dict[str, Any] = {}
-    for now, place, asks, there in steps:
-        found, state = program.starving(state, place, now)
-        assert (found, now) == (asks, now)
-        if there:
+    for now, position, should_query, available in steps:
+        queries_stores, state = script.starving(state, position, now)
+        assert (queries_stores, now) == (should_query, now)
+        if available:
             state["got"] = True
 
 
@@ -276,34 +295,37 @@ def test_a_standby_gets_from_the_stores_what_the_leader_can_not_give(program: Mo
         pytest.param([0, *range(50, 70)], id="a reconnect, then a slow failover"),
     ],
 )
-def test_a_standby_that_streamed_in_between_does_not_ask_the_stores(program: ModuleType, times: list[int]) -> None:
+def test_standby_that_resumed_streaming_does_not_query_the_stores(script: ModuleType, times: list[int]) -> None:
     state: dict[str, Any] = {}
     for now in times:
-        found, state = program.starving(state, 7, now)
-        assert (found, now) == (False, now)
+        queries_stores, state = script.starving(state, 7, now)
+        assert (queries_stores, now) == (False, now)
 
 
 OLD, OURS = {"id": 1, "system-id": 77}, {"id": 2, "system-id": 88}
 
 
 @pytest.mark.parametrize(
-    ("known", "given_up", "other"),
+    ("known", "loss_confirmed", "other"),
     [
-        pytest.param([], {}, "", id="a new store"),
-        pytest.param([OURS], {}, "", id="ours"),
-        pytest.param([OLD], {}, "77", id="another cluster's"),
-        pytest.param([OLD], {"77": 1}, "", id="another cluster's, which was given up"),
-        pytest.param([OURS, OLD], {}, "", id="ours, which a restore brought back"),
+        pytest.param([], {}, "", id="empty store"),
+        pytest.param([OURS], {}, "", id="own cluster"),
+        pytest.param([OLD], {}, "77", id="another cluster"),
+        pytest.param([OLD], {"77": 1}, "", id="another cluster, data loss confirmed"),
+        pytest.param([OURS, OLD], {}, "", id="own cluster, restored"),
     ],
 )
-def test_a_store_that_holds_another_cluster_s_copies(
-    program: ModuleType, known: list[dict[str, int]], given_up: dict[str, int], other: str
+def test_store_with_backups_of_another_cluster_is_detected(
+    script: ModuleType, known: list[dict[str, int]], loss_confirmed: dict[str, int], other: str
 ) -> None:
-    held = {"db": known, "backup": [{"database": {"id": one["id"]}, "timestamp": {"stop": 5}} for one in known]}
-    assert program.stranger(held, "88", given_up) == other
-    assert program.stranger({"db": known, "backup": []}, "88", {}) == "", "nothing would be left behind"
+    stored = {
+        "db": known,
+        "backup": [{"database": {"id": database["id"]}, "timestamp": {"stop": 5}} for database in known],
+    }
+    assert script.stranger(stored, "88", loss_confirmed) == other
+    assert script.stranger({"db": known, "backup": []}, "88", {}) == "", "a store without backups has nothing to lose"
 
 
-def test_only_the_copies_of_our_own_cluster_count(program: ModuleType) -> None:
-    held = {"db": [OLD, OURS], "backup": [{"database": {"id": 1}}, {"database": {"id": 2}}], "archive": []}
-    assert program.own(held, "88") == {"backup": [{"database": {"id": 2}}], "archive": []}
+def test_backups_are_filtered_by_system_identifier(script: ModuleType) -> None:
+    stored = {"db": [OLD, OURS], "backup": [{"database": {"id": 1}}, {"database": {"id": 2}}], "archive": []}
+    assert script.own(stored, "88") == {"backup": [{"database": {"id": 2}}], "archive": []}

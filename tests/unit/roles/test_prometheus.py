@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The files of Prometheus and its Alertmanagers, as a site gets them."""
+"""The configuration files of Prometheus and Alertmanager, rendered for a site."""
 
 from __future__ import annotations
 
@@ -21,12 +21,12 @@ SERVICES = ("etcd", "prometheus", "alertmanager")
 
 
 def files(tmp_path: Path, role: str, *names: str, services: tuple[str, ...] = SERVICES, **variables: Any) -> list[Any]:
-    """What the templates make of a site of three hosts."""
-    found = shown(tmp_path, role, site(*services), {name: f"{name}.j2" for name in names}, **variables)
-    return [yaml.safe_load(found[name]) if name.endswith(".yml") else found[name] for name in names]
+    """Render the templates for a site of three hosts."""
+    rendered = shown(tmp_path, role, site(*services), {name: f"{name}.j2" for name in names}, **variables)
+    return [yaml.safe_load(rendered[name]) if name.endswith(".yml") else rendered[name] for name in names]
 
 
-def test_everything_with_metrics_is_asked(tmp_path: Path) -> None:
+def test_every_service_with_metrics_is_scraped(tmp_path: Path) -> None:
     (config,) = files(tmp_path, "prometheus", "etc/prometheus/prometheus.yml")
     jobs = {job["job_name"]: job for job in config["scrape_configs"]}
     assert set(jobs) == {"alertmanager", "etcd", "node_exporter", "prometheus"}
@@ -44,7 +44,7 @@ def test_everything_with_metrics_is_asked(tmp_path: Path) -> None:
     assert alerting["basic_auth"] == jobs["alertmanager"]["basic_auth"]
 
 
-def test_who_wants_a_token_or_a_query_gets_it(tmp_path: Path) -> None:
+def test_scrape_jobs_get_the_token_or_query_parameters_they_need(tmp_path: Path) -> None:
     (config,) = files(tmp_path, "prometheus", "etc/prometheus/prometheus.yml", services=("consul", "rabbitmq"))
     jobs = {job["job_name"]: job for job in config["scrape_configs"]}
     assert jobs["consul"]["authorization"]["credentials"]
@@ -53,7 +53,7 @@ def test_who_wants_a_token_or_a_query_gets_it(tmp_path: Path) -> None:
     assert jobs["rabbitmq/queues"]["params"] == {"family": ["queue_coarse_metrics", "ra_metrics"]}  # QueueQuorumLost
 
 
-def test_who_has_another_authority_is_known_by_it(tmp_path: Path) -> None:
+def test_kubernetes_scrape_jobs_trust_their_own_ca(tmp_path: Path) -> None:
     services = ("kubernetes", "kubernetes_node")
     (config,) = files(tmp_path, "prometheus", "etc/prometheus/prometheus.yml", services=services)
     jobs = {job["job_name"]: job for job in config["scrape_configs"]}
@@ -65,18 +65,20 @@ def test_who_has_another_authority_is_known_by_it(tmp_path: Path) -> None:
 
 
 @pytest.mark.parametrize("role", ["prometheus", "alertmanager"])
-def test_who_logs_in(tmp_path: Path, role: str) -> None:
-    shows = {name: f"{{{{ __{role}_files['/etc/holdfast/{role}/{name}.yml'].content }}}}" for name in ("web", "client")}
-    web, client = (yaml.safe_load(text) for text in shown(tmp_path, role, site(*SERVICES), shows).values())
+def test_web_and_client_configs_share_the_basic_auth_user(tmp_path: Path, role: str) -> None:
+    expressions = {
+        name: f"{{{{ __{role}_files['/etc/holdfast/{role}/{name}.yml'].content }}}}" for name in ("web", "client")
+    }
+    web, client = (yaml.safe_load(text) for text in shown(tmp_path, role, site(*SERVICES), expressions).values())
     ((user, digest),) = web["basic_auth_users"].items()
     assert user == client["basic_auth"]["username"] == "admin"
     assert digest.startswith("$2b$10$")
     assert web["tls_server_config"]["key_file"] == f"/etc/holdfast/pki/{role}/{role}.key"
 
 
-def test_what_a_site_adds(tmp_path: Path) -> None:
-    own = [{"job_name": "switch", "static_configs": [{"targets": ["10.0.0.2:9116"]}]}]
-    far = [{"url": "https://far.example.org/write"}]
+def test_extra_jobs_rules_remote_write_and_runbook_url_are_applied(tmp_path: Path) -> None:
+    extra_jobs = [{"job_name": "switch", "static_configs": [{"targets": ["10.0.0.2:9116"]}]}]
+    remote_write = [{"url": "https://far.example.org/write"}]
     rules = [{"name": "own", "rules": [{"alert": "X", "expr": "up == 0"}]}]
     config, alerts = files(
         tmp_path,
@@ -84,21 +86,25 @@ def test_what_a_site_adds(tmp_path: Path) -> None:
         "etc/prometheus/prometheus.yml",
         "etc/prometheus/rules.yml",
         services=("prometheus",),
-        prometheus_extra_jobs=own,
-        prometheus_remote_write=far,
+        prometheus_extra_jobs=extra_jobs,
+        prometheus_remote_write=remote_write,
         prometheus_extra_rules=rules,
         prometheus_runbook_url="https://wiki.example.org/alerts",
     )
-    assert config["scrape_configs"][-1:] == own
-    assert config["remote_write"] == far
+    assert config["scrape_configs"][-1:] == extra_jobs
+    assert config["remote_write"] == remote_write
     assert "alerting" not in config
-    assert [one["name"] for one in alerts["groups"] if "/" not in one["name"]] == ["node_exporter", "prometheus", "own"]
+    assert [item["name"] for item in alerts["groups"] if "/" not in item["name"]] == [
+        "node_exporter",
+        "prometheus",
+        "own",
+    ]
     assert alerts["groups"][0]["rules"][0]["annotations"]["runbook_url"] == "https://wiki.example.org/alerts#hostdown"
     assert "{{ $labels.host }}" in alerts["groups"][0]["rules"][0]["annotations"]["summary"]
 
 
 @pytest.mark.parametrize(
-    ("given", "first", "heartbeat"),
+    ("configured", "default_receiver", "heartbeat"),
     [
         ({}, "nobody", "nobody"),
         ({"alertmanager_receivers": [{"name": "oncall"}, {"name": "chat"}]}, "oncall", "nobody"),
@@ -109,24 +115,26 @@ def test_what_a_site_adds(tmp_path: Path) -> None:
         ),
     ],
 )
-def test_who_is_told(tmp_path: Path, given: dict[str, Any], first: str, heartbeat: str) -> None:
-    (config,) = files(tmp_path, "alertmanager", "etc/prometheus/alertmanager.yml", **given)
-    assert config["route"]["receiver"] == first
+def test_alerts_are_routed_to_the_default_and_heartbeat_receivers(
+    tmp_path: Path, configured: dict[str, Any], default_receiver: str, heartbeat: str
+) -> None:
+    (config,) = files(tmp_path, "alertmanager", "etc/prometheus/alertmanager.yml", **configured)
+    assert config["route"]["receiver"] == default_receiver
     assert config["route"]["routes"][0]["receiver"] == heartbeat
-    assert [one["name"] for one in config["receivers"]] == [
+    assert [item["name"] for item in config["receivers"]] == [
         "nobody",
-        *(one["name"] for one in given.get("alertmanager_receivers", [])),
+        *(item["name"] for item in configured.get("alertmanager_receivers", [])),
     ]
 
 
-def test_members_that_know_each_other(tmp_path: Path) -> None:
-    wanted = shown(tmp_path, "alertmanager", site("alertmanager"), {"all": "{{ __alertmanager_all }}"})["all"]
-    said = [f'{{"address":"10.0.{number}.11:9094","name":"x"}}' for number in (3, 1, 2)]
-    assert re.search(wanted, f'{{"peers":[{",".join(said)}],"status":"ready"}}')
-    assert not re.search(wanted, f'{{"peers":[{",".join(said[:2])}],"status":"ready"}}')
+def test_alertmanager_cluster_pattern_requires_all_peers(tmp_path: Path) -> None:
+    pattern = shown(tmp_path, "alertmanager", site("alertmanager"), {"all": "{{ __alertmanager_all }}"})["all"]
+    peers = [f'{{"address":"10.0.{number}.11:9094","name":"x"}}' for number in (3, 1, 2)]
+    assert re.search(pattern, f'{{"peers":[{",".join(peers)}],"status":"ready"}}')
+    assert not re.search(pattern, f'{{"peers":[{",".join(peers[:2])}],"status":"ready"}}')
 
 
-def test_the_options_of_the_programs(tmp_path: Path) -> None:
+def test_command_line_flags_are_rendered_for_each_daemon(tmp_path: Path) -> None:
     (options,) = files(tmp_path, "alertmanager", "etc/default/prometheus-alertmanager")
     assert options.splitlines()[1].removeprefix('ARGS="').removesuffix('"').split(" ") == [
         "--web.listen-address=10.0.1.11:9093",
@@ -146,22 +154,22 @@ def test_the_options_of_the_programs(tmp_path: Path) -> None:
     assert f'--storage.tsdb.retention.size={3 << 29}B"' in options
 
 
-def test_no_flag_of_the_node_exporter_is_repeated(tmp_path: Path) -> None:
-    given = ["--collector.filesystem.mount-points-exclude=^/dev", "--collector.netdev.address-info"]
+def test_node_exporter_flags_are_not_duplicated(tmp_path: Path) -> None:
+    configured = ["--collector.filesystem.mount-points-exclude=^/dev", "--collector.netdev.address-info"]
     services = ("keepalived", "prometheus")
     (options,) = files(
         tmp_path,
         "node_exporter",
         "etc/default/prometheus-node-exporter",
         services=services,
-        node_exporter_options=given,
+        node_exporter_options=configured,
     )
-    assert options.splitlines()[1].endswith(f'/metrics {" ".join(given)}"')
+    assert options.splitlines()[1].endswith(f'/metrics {" ".join(configured)}"')
 
 
-@pytest.mark.parametrize("watched", [True, False])
-def test_haproxy_gives_metrics_where_somebody_asks(tmp_path: Path, watched: bool) -> None:
-    services = ("etcd", "postgresql", *(["prometheus"] if watched else []))
+@pytest.mark.parametrize("monitored", [True, False])
+def test_haproxy_exposes_metrics_only_if_the_site_has_prometheus(tmp_path: Path, monitored: bool) -> None:
+    services = ("etcd", "postgresql", *(["prometheus"] if monitored else []))
     (text,) = files(tmp_path, "postgresql", "etc/haproxy/haproxy.cfg", services=services)
-    assert ("server exporter 127.0.0.1:9187" in text) == watched
-    assert ("bind 10.0.1.11:8404 ssl crt /etc/holdfast/pki/postgresql/postgresql.crt" in text) == watched
+    assert ("server exporter 127.0.0.1:9187" in text) == monitored
+    assert ("bind 10.0.1.11:8404 ssl crt /etc/holdfast/pki/postgresql/postgresql.crt" in text) == monitored

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A site's settings of a program win over a role's, or they are refused by name."""
+"""A site's settings for a service override the role's, or are rejected with an error that names them."""
 
 from __future__ import annotations
 
@@ -27,7 +27,7 @@ SERVICES = {
 
 
 @pytest.mark.parametrize(
-    ("role", "variable", "given"),
+    ("role", "variable", "overrides"),
     [
         ("postgresql", "postgresql_parameters", {"SSL": "off"}),
         ("postgresql", "postgresql_parameters", {"archive_command": "cp %p /mnt/%f"}),
@@ -36,86 +36,98 @@ SERVICES = {
         ("kubernetes_node", "kubernetes_node_kubelet_extra", {"cgroupDriver": "cgroupfs"}),
     ],
 )
-def test_what_a_role_needs_is_refused_by_name(tmp_path: Path, role: str, variable: str, given: dict[str, Any]) -> None:
-    show, services = SERVICES[role]
+def test_override_of_a_role_managed_setting_is_rejected_by_name(
+    tmp_path: Path, role: str, variable: str, overrides: dict[str, Any]
+) -> None:
+    template, services = SERVICES[role]
     stores = {"postgresql_backup_stores": [{"name": "store"}]}
-    said = shown(tmp_path, role, site(*services), {"it": show}, **{variable: given}, **stores)["it"]
-    assert f"{variable}.{next(iter(given))}: the role sets this itself" in said
+    output = shown(tmp_path, role, site(*services), {"it": template}, **{variable: overrides}, **stores)["it"]
+    assert f"{variable}.{next(iter(overrides))}: the role sets this itself" in output
 
 
-def test_parameters_of_postgresql_win(tmp_path: Path) -> None:
-    given = {"wal_level": "logical", "wal_keep_size": "1GB", "max_connections": 300, "archive_command": "cp %p /mnt/%f"}
-    shows = {"all": POSTGRESQL, "file": "etc/patroni/config.yml.j2"}
-    known = shown(tmp_path, "postgresql", site("etcd", "postgresql"), shows, postgresql_parameters=given)
-    assert given.items() <= dict(known["all"]).items()
-    assert known["all"]["hot_standby_feedback"] == "on"
-    (own,) = re.findall(r"^  parameters: (.*)$", known["file"], re.M)
-    assert not given.keys() & yaml.safe_load(own).keys()
+def test_site_postgresql_parameters_override_the_role_defaults(tmp_path: Path) -> None:
+    overrides = {
+        "wal_level": "logical",
+        "wal_keep_size": "1GB",
+        "max_connections": 300,
+        "archive_command": "cp %p /mnt/%f",
+    }
+    templates = {"all": POSTGRESQL, "file": "etc/patroni/config.yml.j2"}
+    rendered = shown(tmp_path, "postgresql", site("etcd", "postgresql"), templates, postgresql_parameters=overrides)
+    assert overrides.items() <= dict(rendered["all"]).items()
+    assert rendered["all"]["hot_standby_feedback"] == "on"
+    (local_parameters,) = re.findall(r"^  parameters: (.*)$", rendered["file"], re.M)
+    assert not overrides.keys() & yaml.safe_load(local_parameters).keys()
 
 
-def test_pgaudit_stands_beside_a_site_s_own_libraries(tmp_path: Path) -> None:
-    given = {"postgresql_audit": "ddl, role", "postgresql_parameters": {"shared_preload_libraries": "timescaledb"}}
-    known = shown(tmp_path, "postgresql", site("etcd", "postgresql"), {"all": POSTGRESQL}, **given)
-    assert known["all"]["shared_preload_libraries"] == "timescaledb,pgaudit"
-    assert known["all"]["pgaudit.log"] == "ddl,role"
-    patroni.check({"postgresql": {"parameters": known["all"]}})
+def test_pgaudit_is_appended_to_the_site_shared_preload_libraries(tmp_path: Path) -> None:
+    overrides = {"postgresql_audit": "ddl, role", "postgresql_parameters": {"shared_preload_libraries": "timescaledb"}}
+    rendered = shown(tmp_path, "postgresql", site("etcd", "postgresql"), {"all": POSTGRESQL}, **overrides)
+    assert rendered["all"]["shared_preload_libraries"] == "timescaledb,pgaudit"
+    assert rendered["all"]["pgaudit.log"] == "ddl,role"
+    patroni.check({"postgresql": {"parameters": rendered["all"]}})
 
 
-def test_members_have_pgaudit_before_a_site_wants_it(tmp_path: Path) -> None:
-    """A run with --limit turns it on for all of them, and one without the package would not start again."""
-    shows = {"members": "{{ __postgresql_packages }}", "drill": "{{ __postgresql_server_packages }}"}
-    known = shown(tmp_path, "postgresql", site("etcd", "postgresql"), shows)
-    assert ["postgresql-17-pgaudit" in packages for packages in known.values()] == [True, True]
+def test_pgaudit_is_installed_even_when_auditing_is_off(tmp_path: Path) -> None:
+    """A run with --limit enables pgaudit on all members, and a member without the package would fail to restart."""
+    templates = {"members": "{{ __postgresql_packages }}", "drill": "{{ __postgresql_server_packages }}"}
+    rendered = shown(tmp_path, "postgresql", site("etcd", "postgresql"), templates)
+    assert ["postgresql-17-pgaudit" in packages for packages in rendered.values()] == [True, True]
 
 
-def test_a_password_with_quotes_for_pgbouncer(tmp_path: Path) -> None:
+def test_quotes_in_a_pgbouncer_password_are_escaped(tmp_path: Path) -> None:
     """pgbouncer.org, Authentication file format: a double quote is written twice."""
-    show = {"file": "etc/pgbouncer/userlist.txt.j2"}
-    known = shown(tmp_path, "postgresql", site("etcd", "postgresql"), show, postgresql_pgbouncer_password='q"uo"te')
-    assert known["file"].endswith(' "q""uo""te"\n')
+    template = {"file": "etc/pgbouncer/userlist.txt.j2"}
+    rendered = shown(
+        tmp_path, "postgresql", site("etcd", "postgresql"), template, postgresql_pgbouncer_password='q"uo"te'
+    )
+    assert rendered["file"].endswith(' "q""uo""te"\n')
 
 
-def test_passwords_of_redis_stay_text(tmp_path: Path) -> None:
-    """Root's shell reads one of the files."""
-    shows = {"shell": "etc/holdfast/redis/cli.env.j2", "server": "etc/redis/holdfast-running.conf.j2"}
+def test_special_characters_in_redis_passwords_are_quoted(tmp_path: Path) -> None:
+    """A root shell sources one of the files."""
+    templates = {"shell": "etc/holdfast/redis/cli.env.j2", "server": "etc/redis/holdfast-running.conf.j2"}
     passwords = {"redis_admin_passwords": ["fish&chips 'n' 5"], "redis_replica_password": 'k9 "plum\\é'}
-    known = shown(tmp_path, "redis", site("redis"), shows, **passwords)
-    (tmp_path / "cli.env").write_text(known["shell"])
+    rendered = shown(tmp_path, "redis", site("redis"), templates, **passwords)
+    (tmp_path / "cli.env").write_text(rendered["shell"])
     script = f'. {tmp_path}/cli.env; printf %s "$REDISCLI_AUTH"'
-    done = subprocess.run(["sh", "-c", script], capture_output=True, text=True, check=True)
-    assert (done.stdout, done.stderr) == ("fish&chips 'n' 5", "")
-    assert r'''masterauth "k9 \"plum\\é"''' in known["server"].splitlines()
+    result = subprocess.run(["sh", "-c", script], capture_output=True, text=True, check=True)
+    assert (result.stdout, result.stderr) == ("fish&chips 'n' 5", "")
+    assert r'''masterauth "k9 \"plum\\é"''' in rendered["server"].splitlines()
 
 
-def test_the_password_of_etcd_s_root_stays_text(tmp_path: Path) -> None:
-    """systemd reads the file, with the rules of shells."""
-    show = {"file": "etc/holdfast/etcd/etcdctl.env.j2"}
-    known = shown(tmp_path, "etcd", site("etcd"), show, etcd_root_password="fish&chips 'n' \\ 5")
-    (tmp_path / "env").write_text(known["file"])
+def test_special_characters_in_the_etcd_root_password_are_quoted(tmp_path: Path) -> None:
+    """systemd parses the file with shell quoting rules."""
+    template = {"file": "etc/holdfast/etcd/etcdctl.env.j2"}
+    rendered = shown(tmp_path, "etcd", site("etcd"), template, etcd_root_password="fish&chips 'n' \\ 5")
+    (tmp_path / "env").write_text(rendered["file"])
     script = f'. {tmp_path}/env; printf %s "$ETCDCTL_USER"'
-    done = subprocess.run(["sh", "-c", script], capture_output=True, text=True, check=True)
-    assert done.stdout == "root:fish&chips 'n' \\ 5"
+    result = subprocess.run(["sh", "-c", script], capture_output=True, text=True, check=True)
+    assert result.stdout == "root:fish&chips 'n' \\ 5"
 
 
 @pytest.mark.parametrize(
-    ("password", "said"),
+    ("password", "output"),
     [
         ("fish #5", "\ndefault_pass = 'fish #5'\n"),
         ("it's 5", "\ndefault_pass = it's 5\n"),
         ("it's #5", "rabbitmq/admin: has both ' and #"),
     ],
 )
-def test_the_first_password_of_rabbitmq_stays_text(tmp_path: Path, password: str, said: str) -> None:
-    show = {"file": "etc/rabbitmq/conf.d/10-first-start.conf.j2"}
-    assert said in shown(tmp_path, "rabbitmq", site("etcd", "rabbitmq"), show, rabbitmq_admin_password=password)["file"]
+def test_initial_rabbitmq_password_is_quoted_or_rejected(tmp_path: Path, password: str, output: str) -> None:
+    template = {"file": "etc/rabbitmq/conf.d/10-first-start.conf.j2"}
+    assert (
+        output
+        in shown(tmp_path, "rabbitmq", site("etcd", "rabbitmq"), template, rabbitmq_admin_password=password)["file"]
+    )
 
 
 HOSTS = {"hosts": {"db1": {"address": "10.0.1.11", "zone": "a", "__base_host_keys": {"files": []}}}}
-ORDINARY = {"all": {"children": {"etcd": HOSTS, "postgresql": HOSTS}}}
+PLAIN_INVENTORY = {"all": {"children": {"etcd": HOSTS, "postgresql": HOSTS}}}
 
 
 @pytest.mark.parametrize(
-    ("role", "file", "given", "line"),
+    ("role", "file", "overrides", "line"),
     [
         ("base", "ssh/sshd_config.d/10-holdfast.conf.j2", {"base_ssh_root": False}, "PermitRootLogin no"),
         ("base", "chrony/chrony.conf.j2", {"base_time_servers": "a.example, b.x"}, "pool b.x iburst maxsources 2"),
@@ -125,17 +137,19 @@ ORDINARY = {"all": {"children": {"etcd": HOSTS, "postgresql": HOSTS}}}
         ("redis", "holdfast/redis/cli.env.j2", {"redis_admin_passwords": "a,b"}, "REDISCLI_AUTH=a,b"),
     ],
 )
-def test_what_ordinary_inventories_hand_over(
-    tmp_path: Path, role: str, file: str, given: dict[str, Any], line: str
+def test_roles_accept_raw_values_from_a_plain_inventory(
+    tmp_path: Path, role: str, file: str, overrides: dict[str, Any], line: str
 ) -> None:
-    """Nothing brings their variables into form before the role reads them."""
-    assert line in shown(tmp_path, role, ORDINARY, {"file": f"etc/{file}"}, **given)["file"].splitlines()
+    """Nothing normalizes the variables of a plain inventory before the role reads them."""
+    assert line in shown(tmp_path, role, PLAIN_INVENTORY, {"file": f"etc/{file}"}, **overrides)["file"].splitlines()
 
 
 @pytest.mark.parametrize(("members", "probe"), [(1, "/primary"), (3, "/replica?lag=16MB")])
-def test_who_answers_at_the_port_for_replicas(tmp_path: Path, members: int, probe: str) -> None:
-    """A lone member does, or who reads there would find nobody."""
+def test_replica_port_routes_to_the_primary_only_in_a_one_member_cluster(
+    tmp_path: Path, members: int, probe: str
+) -> None:
+    """A single member must serve the replica port, or read-only clients would have no backend."""
     inventory = site("etcd", "postgresql")
     del inventory["pools"]["data"]["hosts"][members:]
-    known = shown(tmp_path, "postgresql", inventory, {"file": "etc/haproxy/haproxy.cfg.j2"})
-    assert re.findall(r"uri (\S+)", known["file"]) == ["/primary", probe]
+    rendered = shown(tmp_path, "postgresql", inventory, {"file": "etc/haproxy/haproxy.cfg.j2"})
+    assert re.findall(r"uri (\S+)", rendered["file"]) == ["/primary", probe]

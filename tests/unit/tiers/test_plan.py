@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What each tier consists of, and what it does on a machine that cannot run a lab."""
+"""The steps of each test tier, and its behavior on a machine that cannot run a lab."""
 
 from __future__ import annotations
 
@@ -19,27 +19,27 @@ def names(planned):
     return [step.name for step in planned]
 
 
-def test_each_tier_contains_the_one_before():
+def test_each_tier_includes_the_previous_tier():
     assert names(plan.default())[: len(plan.fast())] == names(plan.fast())
     assert names(plan.ci()) == [*names(plan.default()), "scenario full"]
     assert set(names(plan.ci())) < set(names(plan.everything()))
 
 
-def test_the_fast_tier_needs_no_lab_and_the_default_one_builds_nothing():
+def test_fast_tier_needs_no_lab_and_default_tier_builds_no_mirror():
     assert not any(step.lab for step in plan.fast())
     assert not any("mirror" in argv for step in plan.default() for argv in step.commands)
 
 
-def test_everything_has_every_scenario():
-    found = {f"scenario {path.parent.name}" for path in scenarios.MOLECULE.glob("*/converge.yml")}
-    assert found | {"integration"} <= set(names(plan.everything()))
+def test_everything_tier_includes_all_scenarios_and_integration_tests():
+    expected = {f"scenario {path.parent.name}" for path in scenarios.MOLECULE.glob("*/converge.yml")}
+    assert expected | {"integration"} <= set(names(plan.everything()))
 
 
-def test_the_list_of_scenarios_names_what_exists():
+def test_scenario_list_names_existing_scenarios_and_artifacts():
     declared = yaml.safe_load((scenarios.MOLECULE / "scenarios.yml").read_text())
     assert set(declared["scenarios"]) <= set(scenarios.load())
-    assert {name for one in scenarios.load().values() for name in one.mirror} <= set(lock.load().artifacts)
-    selected = [one.name for one in scenarios.select(["edge", "nginx"])]
+    assert {name for scenario in scenarios.load().values() for name in scenario.mirror} <= set(lock.load().artifacts)
+    selected = [scenario.name for scenario in scenarios.select(["edge", "nginx"])]
     assert selected == ["nginx", "kong", "kong_database", "kong_hybrid"]
 
 
@@ -58,7 +58,7 @@ def test_every_step_of_a_scenario_has_its_playbook(directory):
         assert (directory / playbooks.get(action, f"{action}.yml")).is_file(), action
 
 
-def test_an_unknown_scenario_is_refused(capsys):
+def test_unknown_scenario_is_rejected(capsys):
     assert command.main(["molecule", "--scenario", "postgres"]) == 2
     assert "error: SCENARIO=postgres is unknown; known: alerts, base, " in capsys.readouterr().err
 
@@ -73,7 +73,7 @@ def test_host_scripts_are_found_by_suffix_or_shebang(tmp_path):
 
 @pytest.fixture
 def not_root(monkeypatch):
-    """Steps are not executed: they would be these very tests."""
+    """Steps that need no lab are stubbed, because they would run these tests recursively."""
     monkeypatch.setattr("os.geteuid", lambda: 1000)
     execute = runner._execute
     monkeypatch.setattr(
@@ -82,7 +82,7 @@ def not_root(monkeypatch):
 
 
 @pytest.mark.usefixtures("not_root")
-def test_without_root_the_default_tier_runs_the_rest_and_says_what_it_could_not(capsys):
+def test_default_tier_without_root_skips_and_reports_the_lab_step(capsys):
     assert command.main(["default"]) == 0
     lines = capsys.readouterr().out.splitlines()
     assert lines[-3] == "  SKIPPED 1: a lab needs root"
@@ -91,6 +91,6 @@ def test_without_root_the_default_tier_runs_the_rest_and_says_what_it_could_not(
 
 @pytest.mark.usefixtures("not_root")
 @pytest.mark.parametrize("argv", [["ci"], ["molecule", "--scenario", "base"]])
-def test_without_root_ci_and_scenarios_do_not_pass(argv, capsys):
+def test_ci_tier_and_scenarios_fail_without_root(argv, capsys):
     assert command.main(argv) == 2
     assert capsys.readouterr().err == "error: a lab needs root\n"

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Steps are real processes here, and the reports are those of a real pytest."""
+"""The step runner, with real subprocesses and real pytest reports."""
 
 from __future__ import annotations
 
@@ -33,7 +33,7 @@ def shell(name, script, **options):
     return Step(name, [("sh", "-c", script)], **options)
 
 
-def test_the_table_has_each_test_with_its_reason(tmp_path):
+def test_summary_table_lists_failures_and_skips_with_reasons(tmp_path):
     (tmp_path / "test_sample.py").write_text(SAMPLE)
     tests = Step("unit", [(sys.executable, *PYTEST, "-c", "/dev/null", f"--rootdir={tmp_path}", str(tmp_path))])
     steps = [tests, shell("lint", "true"), Step("lab", [("false",)], missing="a lab needs root")]
@@ -56,7 +56,7 @@ def test_the_table_has_each_test_with_its_reason(tmp_path):
 
 
 @pytest.mark.parametrize("shared", [False, True])
-def test_a_failure_stops_its_own_step_only_and_the_cleanup_runs(tmp_path, shared):
+def test_failure_stops_only_its_own_step_and_cleanup_still_runs(tmp_path, shared):
     first = Step("first", [("false",), ("touch", f"{REPORTS}/rest")], ("touch", f"{REPORTS}/cleaned"), shared=shared)
     results = list(runner.run([first, shell("second", "true", shared=shared)], tmp_path))
     assert [(result.passed, list(result.failed)) for result in results] == [
@@ -73,18 +73,18 @@ FAILED = "<testsuite><testcase classname='m' name='a'><failure message='no'/></t
 @pytest.mark.parametrize(
     ("xml", "status", "failure"),
     [
-        pytest.param(FAILED, 0, "m.a: no", id="a scenario goes on after a failed test"),
-        pytest.param(PASSED, 3, "exit status 3", id="a crash after the tests"),
-        pytest.param(PASSED[:20], 0, "a.xml is unreadable", id="a truncated report"),
+        pytest.param(FAILED, 0, "m.a: no", id="failed test with exit status 0"),
+        pytest.param(PASSED, 3, "exit status 3", id="crash after the tests"),
+        pytest.param(PASSED[:20], 0, "a.xml is unreadable", id="truncated report"),
     ],
 )
-def test_neither_status_nor_report_alone_makes_a_step_pass(tmp_path, xml, status, failure):
+def test_step_fails_if_either_exit_status_or_report_is_bad(tmp_path, xml, status, failure):
     (result,) = runner.run([shell("step", f'echo "{xml}" > "$HOLDFAST_REPORTS/a.xml"; exit {status}')], tmp_path)
     assert len(result.failed) == 1
     assert result.failed[0].startswith(failure)
 
 
-def test_reports_of_an_earlier_run_do_not_count(tmp_path):
+def test_reports_from_an_earlier_run_are_ignored(tmp_path):
     (tmp_path / "step").mkdir()
     (tmp_path / "step/old.xml").write_text(FAILED)
     (result,) = runner.run([shell("step", "true")], tmp_path)
@@ -96,7 +96,7 @@ def test_a_missing_command_is_a_failure(tmp_path):
     assert result.failed == ["no-such-linter: No such file or directory"]
 
 
-def test_a_second_run_leaves_the_reports_of_the_first_alone(tmp_path):
+def test_concurrent_run_fails_on_the_lock_and_keeps_existing_reports(tmp_path):
     step = shell("lab", "true", lock=tmp_path / "lab.lock")
     state = tmp_path / "reports/lab/state"
     state.parent.mkdir(parents=True)

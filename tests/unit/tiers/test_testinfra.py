@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""When the pytest step of a scenario lets the later steps run."""
+"""Whether a scenario continues after its pytest step fails."""
 
 from __future__ import annotations
 
@@ -25,7 +25,7 @@ pytest.importorskip("testinfra", reason="this environment lacks pytest-testinfra
         ("def test_it(): assert False", False, False),
         ("import os\ndef test_it(): os._exit(1)", True, False),
     ],
-    ids=["failure in the report", "no report asked for", "no report written"],
+    ids=["failure in the report", "no report requested", "no report written"],
 )
 def test_a_scenario_continues_only_if_the_report_has_the_failure(tmp_path, source, reported, continues):
     tests = tmp_path / "molecule/demo/tests"
@@ -38,6 +38,8 @@ def test_a_scenario_continues_only_if_the_report_has_the_failure(tmp_path, sourc
         "HOLDFAST_REPORTS": str(tmp_path) if reported else "",
     }
     argv = [Path(sys.executable).with_name("ansible-playbook"), "-i", "localhost,", MOLECULE / "shared/testinfra.yml"]
-    done = subprocess.run(argv, env=environment, stdin=subprocess.DEVNULL, capture_output=True, text=True, check=False)
-    assert (done.returncode == 0) is continues, done.stdout + done.stderr
-    assert ["<failure" in one.read_text() for one in tmp_path.glob("*.xml")] == ([True] if continues else [])
+    result = subprocess.run(
+        argv, env=environment, stdin=subprocess.DEVNULL, capture_output=True, text=True, check=False
+    )
+    assert (result.returncode == 0) is continues, result.stdout + result.stderr
+    assert ["<failure" in report.read_text() for report in tmp_path.glob("*.xml")] == ([True] if continues else [])
