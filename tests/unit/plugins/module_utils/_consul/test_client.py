@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The client of Consul against real TLS on this machine: who is asked, and what a lost answer means."""
+"""The Consul client against local TLS servers: server selection and the handling of lost responses."""
 
 from __future__ import annotations
 
@@ -19,10 +19,10 @@ from ansible_collections.holdfast.platform.plugins.module_utils._consul.client i
 from tests.unit.plugins.conftest import Serve
 
 NO_LEADER = (500, b"No cluster leader")
-NO_ANSWER = (0, b"")
+NO_RESPONSE = (0, b"")
 
 
-def test_one_connection_serves_many_requests(serve: Serve, certificate: Path) -> None:
+def test_requests_reuse_one_connection(serve: Serve, certificate: Path) -> None:
     server = serve({"/v1/kv/a%20b/c": (200, b'[{"Key": "a b/c"}]')})
     with Client([server.url], ca=str(certificate), token="hunter2") as client:
         assert client.get(path("kv", "a b/c"), recurse="") == [{"Key": "a b/c"}]
@@ -32,33 +32,35 @@ def test_one_connection_serves_many_requests(serve: Serve, certificate: Path) ->
     assert server.connections == 1
 
 
-def test_a_server_that_can_not_answer_is_passed_over(serve: Serve, certificate: Path) -> None:
-    dead, lost = serve({"/v1/x": NO_ANSWER}), serve({"/v1/x": NO_LEADER})
+def test_unavailable_servers_are_skipped(serve: Serve, certificate: Path) -> None:
+    dead, leaderless = serve({"/v1/x": NO_RESPONSE}), serve({"/v1/x": NO_LEADER})
     good = serve({"/v1/x": (200, b"1")})
-    with Client(["https://127.0.0.1:1", dead.url, lost.url, good.url], ca=str(certificate)) as client:
+    with Client(["https://127.0.0.1:1", dead.url, leaderless.url, good.url], ca=str(certificate)) as client:
         assert client.get("/v1/x") == 1
         assert client.get("/v1/x") == 1
-    assert (len(dead.asked), len(lost.asked), len(good.asked)) == (1, 1, 2)
+    assert (len(dead.asked), len(leaderless.asked), len(good.asked)) == (1, 1, 2)
 
 
-def test_nobody_answers(serve: Serve, certificate: Path) -> None:
-    lost = serve({"/v1/x": NO_LEADER})
+def test_unreachable_error_lists_the_failure_of_each_server(serve: Serve, certificate: Path) -> None:
+    leaderless = serve({"/v1/x": NO_LEADER})
     with (
-        Client(["https://127.0.0.1:1", lost.url], ca=str(certificate)) as client,
+        Client(["https://127.0.0.1:1", leaderless.url], ca=str(certificate)) as client,
         pytest.raises(Unreachable, match=r"127.0.0.1:1: .*refused.*No cluster leader"),
     ):
         client.write("PUT", "/v1/x")
 
 
-@pytest.mark.parametrize("answer", [NO_ANSWER, (500, b"leadership lost while committing log")])
-def test_a_write_without_an_answer_is_not_repeated(serve: Serve, certificate: Path, answer: tuple[int, bytes]) -> None:
-    first, second = serve({"/v1/x": answer}), serve({"/v1/x": (200, b"true")})
+@pytest.mark.parametrize("response", [NO_RESPONSE, (500, b"leadership lost while committing log")])
+def test_write_with_unknown_outcome_is_not_retried(
+    serve: Serve, certificate: Path, response: tuple[int, bytes]
+) -> None:
+    first, second = serve({"/v1/x": response}), serve({"/v1/x": (200, b"true")})
     with Client([first.url, second.url], ca=str(certificate)) as client, pytest.raises(Unsure):
         client.write("PUT", "/v1/x", {})
     assert second.asked == []
 
 
-def test_a_refusal_is_the_answer(serve: Serve, certificate: Path) -> None:
+def test_refusal_is_not_retried_and_does_not_leak_the_token(serve: Serve, certificate: Path) -> None:
     first, second = serve({"/v1/x": (403, b"ACL not found")}), serve({})
     with (
         Client([first.url, second.url], ca=str(certificate), token="hunter2") as client,
@@ -70,7 +72,7 @@ def test_a_refusal_is_the_answer(serve: Serve, certificate: Path) -> None:
     assert second.asked == []
 
 
-def test_a_cluster_that_is_not_well_says_so_all_the_same(serve: Serve, certificate: Path) -> None:
+def test_health_of_an_unhealthy_cluster_is_read_despite_http_429(serve: Serve, certificate: Path) -> None:
     server = serve({"/v1/operator/autopilot/health": (429, b'{"Healthy": false, "Servers": []}')})
     with Client([server.url], ca=str(certificate)) as client:
         assert client.health() == {"Healthy": False, "Servers": []}

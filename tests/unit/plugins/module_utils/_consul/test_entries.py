@@ -14,14 +14,14 @@ from ansible_collections.holdfast.platform.plugins.module_utils._host.run import
 
 
 def declared(entry: dict[str, Any]) -> tuple[model.Form, model.Form]:
-    """The form that is compared, and the body that is sent."""
+    """Return the normalized form used for comparison, and the request body."""
     empty = {key: {} for key in ("policies", "roles", "intentions", "queries", "kv", "acl_tokens")}
-    wishes = model.declared({**empty, "config_entries": [entry]}, "north")
+    desired = model.declared({**empty, "config_entries": [entry]}, "north")
     key = model.entry_key(entry)
-    return wishes.forms[key], wishes.bodies[key]
+    return desired.forms[key], desired.bodies[key]
 
 
-def test_the_peer_of_a_source_is_kept() -> None:
+def test_intention_source_keeps_its_peer() -> None:
     source = {"Name": "shop", "Peer": "south", "Action": "allow"}
     form, body = declared({"Kind": "service-intentions", "Name": "billing", "Sources": [{**source, "Precedence": 9}]})
     assert body["Sources"] == [source]
@@ -37,14 +37,14 @@ def test_zero_and_false_are_sent() -> None:
 
 
 @pytest.mark.parametrize(
-    ("written", "read"),
+    ("written", "normalized"),
     [("90s", "1m30s"), ("60s", "1m0s"), ("0.25s", "250ms"), ("1500ms", "1.5s"), ("120m", "2h0m0s"), ("0s", None)],
 )
-def test_timeouts_are_compared_as_go_prints_them(written: str, read: str | None) -> None:
-    assert entries.normalized({"ConnectTimeout": written}).get("ConnectTimeout") == read
+def test_timeouts_are_normalized_to_go_duration_format(written: str, normalized: str | None) -> None:
+    assert entries.normalized({"ConnectTimeout": written}).get("ConnectTimeout") == normalized
 
 
-def test_the_mark_of_an_earlier_release_stays_valid() -> None:
+def test_ownership_marker_from_an_earlier_release_stays_valid() -> None:
     live = {
         "Kind": "service-resolver",
         "Name": "web",
@@ -56,7 +56,7 @@ def test_the_mark_of_an_earlier_release_stays_valid() -> None:
 
 
 @pytest.mark.parametrize(
-    ("more", "message"),
+    ("fields", "message"),
     [
         ({"Namespace": "team"}, r"\[0\].Namespace: namespaces and partitions are not supported"),
         ({"Sources": [{"Name": "a", "Partition": "b"}]}, r"Sources\[0\].Partition: namespaces"),
@@ -64,6 +64,6 @@ def test_the_mark_of_an_earlier_release_stays_valid() -> None:
         ({"Meta": {"version": 1}}, "Meta: must be a mapping of strings"),
     ],
 )
-def test_what_would_be_misread_is_refused(more: dict[str, Any], message: str) -> None:
+def test_unsupported_or_malformed_entry_fields_are_rejected(fields: dict[str, Any], message: str) -> None:
     with pytest.raises(Failed, match=message):
-        declared({"Kind": "service-intentions", "Name": "db", **more})
+        declared({"Kind": "service-intentions", "Name": "db", **fields})

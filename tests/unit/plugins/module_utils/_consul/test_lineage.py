@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The newest backup is taken unasked only if all are of one cluster."""
+"""The latest backup is selected by default only if all backups come from one cluster."""
 
 from __future__ import annotations
 
@@ -24,11 +24,13 @@ from ansible_collections.holdfast.platform.plugins.module_utils._copies.restic i
         ("---", [1, 2, 3], None),
     ],
 )
-def test_backups_of_two_clusters_are_noticed(clusters: str, indices: list[int], previous: int | None) -> None:
-    """Each letter is the cluster of one backup; a dash is a backup that names none."""
+def test_backups_from_two_clusters_are_reported_as_ambiguous(
+    clusters: str, indices: list[int], previous: int | None
+) -> None:
+    """Each letter is the cluster of one backup; a dash is a backup that records no cluster."""
     backups = [Copy("store", str(number) * 8, number) for number in range(len(clusters))]
-    about = [
+    metadata = [
         {"index": i, "keys": 1} | ({} if c == "-" else {"cluster": c}) for c, i in zip(clusters, indices, strict=True)
     ]
-    reason = ambiguity(backups[::-1], lambda backup: about[int(backup.time)])
+    reason = ambiguity(backups[::-1], lambda backup: metadata[int(backup.time)])
     assert f"--to {str(previous) * 8}" in reason if previous is not None else reason == ""

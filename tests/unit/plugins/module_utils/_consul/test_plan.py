@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What a site declares in Consul against what that holds: changed, removed, left alone."""
+"""Planning from declared and live Consul state: which objects are changed, removed or left alone."""
 
 from __future__ import annotations
 
@@ -34,13 +34,13 @@ NOTHING: dict[str, Any] = {
     "kv": {},
 }
 RULES = 'key_prefix "shop/" { policy = "read" }'
-ONE = "527347d3-9653-07dc-adc0-598b8f2b0f4d"
-TWO = "627347d3-9653-07dc-adc0-598b8f2b0f4d"
+SECRET_ONE = "527347d3-9653-07dc-adc0-598b8f2b0f4d"
+SECRET_TWO = "627347d3-9653-07dc-adc0-598b8f2b0f4d"
 EVERYTHING: dict[str, Any] = {
     "policies": {"shop": {"rules": RULES, "description": "Settings of the shop"}},
     "roles": {"web": {"policies": "shop", "services": ["web"]}},
     "acl_tokens": [
-        {"name": "shop", "secrets": [ONE], "former": [], "policies": ["shop"], "roles": [], "services": []},
+        {"name": "shop", "secrets": [SECRET_ONE], "former": [], "policies": ["shop"], "roles": [], "services": []},
     ],
     "config_entries": [{"Kind": "service-defaults", "Name": "web", "Protocol": "http", "MeshGateway": {}}],
     "intentions": {"db": {"web": "allow", "*": "deny"}},
@@ -49,26 +49,26 @@ EVERYTHING: dict[str, Any] = {
 }
 
 
-def wishes(owner: str = "north", **given: Any) -> model.Wishes:
-    return model.declared({**NOTHING, **given}, owner)
+def desired(owner: str = "north", **declaration: Any) -> model.Wishes:
+    return model.declared({**NOTHING, **declaration}, owner)
 
 
 def export(*items: dict[str, Any]) -> dict[str, Any]:
     return {"kv_exports": [{"file": "a.json", "content": list(items)}]}
 
 
-def held(declared: model.Wishes) -> dict[Key, Held]:
-    """What Consul holds after all of it was carried out."""
+def live_state(declared: model.Wishes) -> dict[Key, Held]:
+    """Return the live state of Consul after the declaration has been applied."""
     return {key: Held(form, f"id of {key}") for key, form in declared.forms.items()}
 
 
-def told(steps: Any) -> list[str]:
+def descriptions(steps: Any) -> list[str]:
     return [step.words for step in steps]
 
 
-def test_what_builds_on_others_comes_later_and_goes_first() -> None:
-    everything = wishes(**EVERYTHING)
-    assert told(plan(everything, {}).steps) == [
+def test_dependent_objects_are_added_last_and_removed_first() -> None:
+    everything = desired(**EVERYTHING)
+    assert descriptions(plan(everything, {}).steps) == [
         "add policy shop",
         "add role web",
         "add token shop",
@@ -80,7 +80,7 @@ def test_what_builds_on_others_comes_later_and_goes_first() -> None:
         "add kv shop/name",
         "add kv shop/open",
     ]
-    assert told(plan(wishes(), held(everything)).steps) == [
+    assert descriptions(plan(desired(), live_state(everything)).steps) == [
         "remove kv shop/open",
         "remove kv shop/name",
         "remove kv shop/list",
@@ -94,9 +94,9 @@ def test_what_builds_on_others_comes_later_and_goes_first() -> None:
     ]
 
 
-def test_what_is_there_is_left_as_it_is() -> None:
-    everything = wishes(**EVERYTHING)
-    assert plan(everything, held(everything)).steps == []
+def test_plan_is_empty_when_live_state_matches() -> None:
+    everything = desired(**EVERYTHING)
+    assert plan(everything, live_state(everything)).steps == []
 
 
 @pytest.mark.parametrize(
@@ -110,56 +110,55 @@ def test_what_is_there_is_left_as_it_is() -> None:
         (Key("kv", "shop/limit"), {"Value": "101"}),
     ],
 )
-def test_what_somebody_changed(key: Key, changed: dict[str, Any]) -> None:
-    everything = wishes(**EVERYTHING)
-    live = held(everything)
+def test_drifted_object_is_corrected_if_declared_and_kept_otherwise(key: Key, changed: dict[str, Any]) -> None:
+    everything = desired(**EVERYTHING)
+    live = live_state(everything)
     live[key] = Held({**live[key].form, **changed}, "1")
-    assert told(plan(everything, live).steps) == [f"change {key}"]
-    without = plan(wishes(), {key: live[key]})
-    assert without.steps == []  # it is no longer what the site declared
+    assert descriptions(plan(everything, live).steps) == [f"change {key}"]
+    without = plan(desired(), {key: live[key]})
+    assert without.steps == []  # the object no longer matches what the site declared
     assert without.kept == ([] if key.kind == "kv" else [key])
 
 
-def test_what_others_made_stays() -> None:
-    theirs = held(wishes("south", **EVERYTHING))
-    by_hand = {
+def test_unmanaged_objects_and_those_of_other_sites_are_kept() -> None:
+    other_site = live_state(desired("south", **EVERYTHING))
+    unmanaged = {
         Key("policy", "ops"): Held({"Rules": "x", "Description": "by hand"}, "1"),
         Key("kv", "shop/other"): Held({"Value": "1", "Flags": 0}, "2"),
         Key("mesh", "mesh"): Held({"Kind": "mesh", "Name": "mesh"}, "3"),
     }
-    assert plan(wishes(), theirs | by_hand) == plan(wishes(), {})
+    assert plan(desired(), other_site | unmanaged) == plan(desired(), {})
 
 
-def test_a_token_of_an_old_value_goes_whoever_changed_it() -> None:
+def test_token_with_a_retired_secret_is_removed_even_if_modified() -> None:
     live = {Key("token", "accessor"): Held({"Description": "changed"}, "accessor", former=True)}
-    assert told(plan(wishes(), live).steps) == ["remove token accessor"]
+    assert descriptions(plan(desired(), live).steps) == ["remove token accessor"]
 
 
-def test_a_token_has_both_values_in_the_middle_of_a_rotation() -> None:
-    token = {**EVERYTHING["acl_tokens"][0], "secrets": [ONE, TWO.upper()], "former": [ONE]}
-    found = wishes(acl_tokens=[token])
-    assert found.secrets == {"shop": ONE, "shop (2)": TWO}
-    assert found.former == frozenset()  # one that is accepted is never removed
+def test_token_has_both_secrets_during_a_rotation() -> None:
+    token = {**EVERYTHING["acl_tokens"][0], "secrets": [SECRET_ONE, SECRET_TWO.upper()], "former": [SECRET_ONE]}
+    found = desired(acl_tokens=[token])
+    assert found.secrets == {"shop": SECRET_ONE, "shop (2)": SECRET_TWO}
+    assert found.former == frozenset()  # an accepted value is never removed
     assert found.forms[Key("token", "shop")] == found.forms[Key("token", "shop (2)")]
 
 
-def test_the_difference_shows_no_mark_and_no_token() -> None:
-    everything = wishes(**EVERYTHING)
+def test_diff_omits_ownership_markers_and_token_secrets() -> None:
+    everything = desired(**EVERYTHING)
     steps = [*plan(everything, {}).steps, Step(Key("kv", "shop/old"), None, Held({"Value": "1", "Flags": 0}, "1"))]
-    difference = shown(steps)
-    assert difference["before"] == "kv shop/old: 1\n"
+    diff = shown(steps)
+    assert diff["before"] == "kv shop/old: 1\n"
     assert (
-        'role web: {"Policies": [{"Name": "shop"}], "ServiceIdentities": [{"ServiceName": "web"}]}\n'
-        in (difference["after"])
+        'role web: {"Policies": [{"Name": "shop"}], "ServiceIdentities": [{"ServiceName": "web"}]}\n' in (diff["after"])
     )
-    assert "kv shop/name: Äpfel\n" in difference["after"]
-    assert "holdfast" not in difference["after"]
-    assert ONE not in str(difference)
+    assert "kv shop/name: Äpfel\n" in diff["after"]
+    assert "holdfast" not in diff["after"]
+    assert SECRET_ONE not in str(diff)
 
 
-def test_empty_values_are_those_that_were_never_set() -> None:
-    """Consul gives back more than it was given, and computes some of it."""
-    said = {
+def test_empty_and_computed_fields_are_ignored_in_comparison() -> None:
+    """Consul returns more fields than it was sent, and computes some of them."""
+    reported = {
         "Kind": "service-intentions",
         "Name": "db",
         "Meta": {},
@@ -171,12 +170,12 @@ def test_empty_values_are_those_that_were_never_set() -> None:
         "ModifyIndex": 6,
     }
     key = Key("service-intentions", "db")
-    declared = wishes(intentions=EVERYTHING["intentions"]).forms[key]
-    assert model.marked(key, entries.normalized(said), "north") == declared
+    declared = desired(intentions=EVERYTHING["intentions"]).forms[key]
+    assert model.marked(key, entries.normalized(reported), "north") == declared
 
 
 @pytest.mark.parametrize(
-    ("given", "said"),
+    ("declaration", "reported"),
     [
         ({"policies": {"shop": {}}}, "policies.shop.rules: a policy has rules"),
         ({"policies": {"shop": {"rules": "x", "rule": "y"}}}, "policies.shop.rule: a policy has rules"),
@@ -212,31 +211,31 @@ def test_empty_values_are_those_that_were_never_set() -> None:
         ),
     ],
 )
-def test_what_can_not_be_declared(given: dict[str, Any], said: str) -> None:
-    with pytest.raises(Failed, match=said):
-        wishes(**given)
+def test_invalid_declarations_are_rejected(declaration: dict[str, Any], reported: str) -> None:
+    with pytest.raises(Failed, match=reported):
+        desired(**declaration)
 
 
-def test_keys_go_in_transactions_that_consul_takes() -> None:
-    many = wishes(kv={f"shop/{number:04}": "x" for number in range(300)} | {"shop/large": "x" * 350000})
+def test_kv_writes_are_batched_within_transaction_limits() -> None:
+    many = desired(kv={f"shop/{number:04}": "x" for number in range(300)} | {"shop/large": "x" * 350000})
     found = list(batches(plan(many, {}).steps))
     assert [len(batch) for batch in found] == [127, 127, 46, 1]
     assert operation(found[0][0]) == {
         "KV": {"Verb": "cas", "Key": "shop/0000", "Index": 0, "Value": "eA==", **flags(many, "0000")}
     }
-    gone = operation(Step(Key("kv", "shop/0000"), None, Held({"Value": "x", "Flags": 1}, "17")))
-    assert gone == {"KV": {"Verb": "delete-cas", "Key": "shop/0000", "Index": 17}}
+    deletion = operation(Step(Key("kv", "shop/0000"), None, Held({"Value": "x", "Flags": 1}, "17")))
+    assert deletion == {"KV": {"Verb": "delete-cas", "Key": "shop/0000", "Index": 17}}
 
 
-def test_an_export_keeps_its_bytes_and_flags() -> None:
+def test_kv_export_keeps_its_bytes_and_flags() -> None:
     items = [{"key": "a", "flags": 42, "value": "/wD+"}, {"key": "holdfast/south/directories", "value": ""}]
-    (step,) = plan(wishes(**export(*items)), {}).steps
+    (step,) = plan(desired(**export(*items)), {}).steps
     assert operation(step)["KV"] == {"Verb": "cas", "Key": "a", "Index": 0, "Value": "/wD+", "Flags": 42}
     assert shown([step])["after"].encode()
 
 
-def test_the_history_says_who_and_what() -> None:
-    wanted = remembering(wishes(kv={"shop/limit": 200, "shop/long": "x" * 500}, author="alice@laptop"))
+def test_kv_history_records_author_and_changes() -> None:
+    wanted = remembering(desired(kv={"shop/limit": 200, "shop/long": "x" * 500}, author="alice@laptop"))
     now = {Key("kv", "shop/limit"): Held({"Value": "100", "Flags": 0}, "17")}
     steps = plan(wanted, now).steps
     written = remembered(steps, wanted)[0]["KV"]
@@ -254,16 +253,18 @@ def flags(many: model.Wishes, name: str) -> dict[str, Any]:
     return {"Flags": many.forms[Key("kv", f"shop/{name}")]["Flags"]}
 
 
-def test_the_directories_of_keys_are_remembered() -> None:
-    own = Key("kv", "holdfast/north/directories")
-    many = remembering(wishes(kv={"shop/a": "1", "till/b": "2"}))
-    assert many.forms[own]["Value"] == '["shop", "till"]'
-    assert own not in remembering(wishes()).forms
-    assert told(plan(remembering(wishes()), held(many)).steps)[-1] == "remove kv holdfast/north/directories"
+def test_managed_kv_prefixes_are_recorded() -> None:
+    prefixes_key = Key("kv", "holdfast/north/directories")
+    many = remembering(desired(kv={"shop/a": "1", "till/b": "2"}))
+    assert many.forms[prefixes_key]["Value"] == '["shop", "till"]'
+    assert prefixes_key not in remembering(desired()).forms
+    assert (
+        descriptions(plan(remembering(desired()), live_state(many)).steps)[-1] == "remove kv holdfast/north/directories"
+    )
 
 
-def test_marks_that_somebody_has_changed_count_for_nothing() -> None:
-    live = held(remembering(wishes(queries=EVERYTHING["queries"])))
+def test_modified_or_missing_query_markers_are_ignored() -> None:
+    live = live_state(remembering(desired(queries=EVERYTHING["queries"])))
     assert list(marked_queries(live, "north")) == ["db"]
     live[marks("north")] = Held({**live[marks("north")].form, "Value": "by hand"}, "1")
     assert marked_queries(live, "north") == {}

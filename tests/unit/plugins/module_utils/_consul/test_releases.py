@@ -48,11 +48,11 @@ def test_a_new_member_gets_the_version_of_the_servers(servers: str, for_server: 
         ("", "", "1.18.0", "no Consul server reports"),
     ],
 )
-def test_upgrades_of_servers(servers: str, agents: str, target: str, reason: str) -> None:
-    found = releases.server_refusals(target, cluster(servers, agents))
-    assert [reason in one for one in found] == ([True] if reason else [])
+def test_unsupported_server_upgrades_are_refused(servers: str, agents: str, target: str, reason: str) -> None:
+    refusals = releases.server_refusals(target, cluster(servers, agents))
+    assert [reason in refusal for refusal in refusals] == ([True] if reason else [])
 
 
-def test_agents_wait_for_all_servers() -> None:
+def test_agent_upgrade_is_refused_until_all_servers_are_upgraded() -> None:
     assert "server2 runs 1.14.11" in releases.agent_refusals("1.16.4", cluster("1.16.4 1.14.11"))[0]
     assert releases.agent_refusals("1.16.4", cluster("1.16.4 1.16.4", "1.14.11")) == []

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The forwarder's line in /etc/resolv.conf, on real files."""
+"""The DNS forwarder's nameserver line in resolv.conf, tested on real files."""
 
 from __future__ import annotations
 
@@ -24,7 +24,7 @@ LINE = f"nameserver {ADDRESS}\n"
         (f"# {LINE}", f"{LINE}# {LINE}"),
     ],
 )
-def test_the_forwarder_comes_first(tmp_path: Path, before: str | None, after: str) -> None:
+def test_forwarder_becomes_the_first_nameserver(tmp_path: Path, before: str | None, after: str) -> None:
     file = tmp_path / "resolv.conf"
     if before:
         file.write_text(before)
@@ -44,10 +44,12 @@ def test_the_forwarder_comes_first(tmp_path: Path, before: str | None, after: st
         ("run/systemd/resolve/stub-resolv.conf", LINE, ""),
     ],
 )
-def test_a_link_is_left_to_its_owner(tmp_path: Path, target: str, upstreams: str, problem: str) -> None:
+def test_symlinked_resolv_conf_is_checked_but_not_modified(
+    tmp_path: Path, target: str, upstreams: str, problem: str
+) -> None:
     file = tmp_path / "resolv.conf"
     file.symlink_to(target)
     (tmp_path / "upstreams").write_text(upstreams)
     assert not resolver.put_first(ADDRESS, file)
-    found = resolver.problems(ADDRESS, file, tmp_path / "upstreams")
-    assert [problem in one for one in found] == ([True] if problem else [])
+    problems = resolver.problems(ADDRESS, file, tmp_path / "upstreams")
+    assert [problem in message for message in problems] == ([True] if problem else [])

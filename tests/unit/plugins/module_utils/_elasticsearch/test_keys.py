@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Cases of API keys: which one a program's file keeps, and what becomes of the others."""
+"""API keys: which key an application's credential file keeps, and how the other keys expire."""
 
 from __future__ import annotations
 
@@ -31,56 +31,60 @@ from ansible_collections.holdfast.platform.plugins.module_utils._host.run import
 DAY = 86400
 ENCODED = base64.b64encode(b"VuaCfGcBCdbkQm-e5aOx:ui2lp2axTNmsyakw9tvNnw").decode()
 KEY = {"id": "VuaCfGcBCdbkQm-e5aOx", "api_key": "ui2lp2axTNmsyakw9tvNnw", "encoded": ENCODED}
-GIVEN = {"name": "app-c1:/etc/shop/key.json", "role_descriptors": {"a": {"cluster": ["all"]}}, "expiration": "90d"}
+DECLARED = {"name": "app-c1:/etc/shop/key.json", "role_descriptors": {"a": {"cluster": ["all"]}}, "expiration": "90d"}
 
 
 @pytest.mark.parametrize(
     ("text", "key"),
     [
-        pytest.param(json.dumps(KEY), KEY, id="as it is written without a text"),
-        pytest.param(f"URL=https://search.internal:9200\nES_API_KEY={ENCODED}\n", KEY, id="in a program's own form"),
+        pytest.param(json.dumps(KEY), KEY, id="default JSON format"),
+        pytest.param(
+            f"URL=https://search.internal:9200\nES_API_KEY={ENCODED}\n", KEY, id="application-specific format"
+        ),
         pytest.param('{"user": "shop_a", "password": "0123456789abcdef0123456789abcdef"}', {}, id="a password"),
-        pytest.param(ENCODED[:30], {}, id="half of one"),
-        pytest.param("", {}, id="nothing"),
+        pytest.param(ENCODED[:30], {}, id="truncated key"),
+        pytest.param("", {}, id="empty file"),
     ],
 )
-def test_the_key_in_a_file(text: str, key: dict[str, str]) -> None:
+def test_api_key_is_extracted_from_file_content(text: str, key: dict[str, str]) -> None:
     assert found(text) == key
 
 
-def key(identity: str = "x", created: float = 0, expires: float | None = None, **given: Any) -> dict[str, Any]:
-    """A key as Elasticsearch describes it; times in days."""
-    end = {} if expires is None else {"expiration": int(expires * DAY * 1000)}
+def key(identity: str = "x", created: float = 0, expires: float | None = None, **declared: Any) -> dict[str, Any]:
+    """Return a key as Elasticsearch describes it. Times are in days."""
+    expiry = {} if expires is None else {"expiration": int(expires * DAY * 1000)}
     return {
         "id": identity,
         "creation": int(created * DAY * 1000),
-        **end,
+        **expiry,
         "invalidated": False,
-        "metadata": {"holdfast": mark({**GIVEN, **given})},
+        "metadata": {"holdfast": mark({**DECLARED, **declared})},
     }
 
 
 @pytest.mark.parametrize(
-    ("one", "day", "over", "kept"),
+    ("api_key", "day", "renewal_due", "kept"),
     [
-        pytest.param(key(expires=90), 59, False, True, id="young"),
-        pytest.param(key(expires=90), 61, True, False, id="two thirds are over"),
-        pytest.param(key(expiration=""), 10_000, False, False, id="declared with another end"),
-        pytest.param(key(expires=90, role_descriptors={}), 1, False, True, id="declared to do something else"),
-        pytest.param({**key(expires=90), "metadata": {}}, 1, False, False, id="somebody else's"),
+        pytest.param(key(expires=90), 59, False, True, id="recent key"),
+        pytest.param(key(expires=90), 61, True, False, id="two thirds of the lifetime have passed"),
+        pytest.param(key(expiration=""), 10_000, False, False, id="declared expiration changed"),
+        pytest.param(key(expires=90, role_descriptors={}), 1, False, True, id="declared roles changed"),
+        pytest.param({**key(expires=90), "metadata": {}}, 1, False, False, id="unmanaged key"),
     ],
 )
-def test_which_key_can_stay(one: dict[str, Any], day: float, over: bool, kept: bool) -> None:
-    assert (ends(one, day * DAY), stays(one, GIVEN, day * DAY)) == (over, kept)
+def test_key_is_kept_unless_aging_unmanaged_or_expiration_changed(
+    api_key: dict[str, Any], day: float, renewal_due: bool, kept: bool
+) -> None:
+    assert (ends(api_key, day * DAY), stays(api_key, DECLARED, day * DAY)) == (renewal_due, kept)
 
 
-def test_others_are_told_to_end_once() -> None:
-    some = [key("used"), key("of before"), {**key("told"), "metadata": {}}, {**key("by hand"), "metadata": None}]
-    assert surplus(some, "used") == ["of before"]
+def test_only_unused_keys_that_are_still_marked_are_surplus() -> None:
+    api_keys = [key("used"), key("of before"), {**key("told"), "metadata": {}}, {**key("by hand"), "metadata": None}]
+    assert surplus(api_keys, "used") == ["of before"]
 
 
 class Cluster:
-    """What Elasticsearch does with the keys of one user, as far as it matters here."""
+    """A minimal fake of the Elasticsearch API key endpoints for one user."""
 
     def __init__(self) -> None:
         self.members, self.ca = {"a": "https://a:9200"}, "/ca"
@@ -88,21 +92,21 @@ class Cluster:
         self.asked: list[str] = []
         self.refusal: Failed | None = None
 
-    def ask(self, _: str, where: str, *, method: str, body: Any, seconds: float) -> Any:
+    def ask(self, _: str, path: str, *, method: str, body: Any, seconds: float) -> Any:
         assert seconds
         self.asked.append(method)
         if self.refusal:
             raise self.refusal
         if method == "GET":
-            assert where.endswith("?owner=true&name=app-c1%3A%2Fetc%2Fshop%2Fkey.json")
+            assert path.endswith("?owner=true&name=app-c1%3A%2Fetc%2Fshop%2Fkey.json")
             return {"api_keys": list(self.keys.values())}
-        said = dict(body)
-        if expiration := said.pop("expiration", ""):
-            said["expiration"] = (time.time() + int(expiration[:-1]) * DAY) * 1000
+        fields = dict(body)
+        if expiration := fields.pop("expiration", ""):
+            fields["expiration"] = (time.time() + int(expiration[:-1]) * DAY) * 1000
         if method == "PUT":
-            kept = self.keys[where.rpartition("/")[2]]
-            updated = any(kept.get(name) != value for name, value in said.items())
-            kept.update(said)
+            kept = self.keys[path.rpartition("/")[2]]
+            updated = any(kept.get(name) != value for name, value in fields.items())
+            kept.update(fields)
             return {"updated": updated}
         identity = f"identity{len(self.keys)}"
         self.keys[identity] = {
@@ -110,41 +114,43 @@ class Cluster:
             "creation": time.time() * 1000,
             "invalidated": False,
             "value": "v1",
-            **said,
+            **fields,
         }
         encoded = base64.b64encode(f"{identity}:v1".encode()).decode()
         return {"id": identity, "name": body["name"], "api_key": "v1", "encoded": encoded}
 
     def living(self, days: float = 2) -> list[str]:
-        """Those that work for longer than some days."""
-        late = (time.time() + days * DAY) * 1000
-        return [name for name, one in self.keys.items() if one.get("expiration", late + 1) > late]
+        """Return the IDs of the keys that stay valid for more than `days`."""
+        cutoff = (time.time() + days * DAY) * 1000
+        return [name for name, api_key in self.keys.items() if api_key.get("expiration", cutoff + 1) > cutoff]
 
 
 @pytest.fixture
 def cluster(monkeypatch: pytest.MonkeyPatch) -> Cluster:
     cluster = Cluster()
 
-    def itself(members: Mapping[str, str], ca: str, key: Mapping[str, str], patience: float) -> dict[str, Any] | None:
+    def authenticate(
+        members: Mapping[str, str], ca: str, key: Mapping[str, str], patience: float
+    ) -> dict[str, Any] | None:
         found = cluster.keys[key["id"]]
         return found if found["value"] == key["api_key"] else None
 
-    monkeypatch.setattr(keys, "itself", itself)
+    monkeypatch.setattr(keys, "itself", authenticate)
     return cluster
 
 
-def run(cluster: Cluster, file: Path, given: Mapping[str, Any] = GIVEN, *, check: bool = False) -> bool:
-    """What a run does, and whether it has changed anything."""
-    held = Keys(cluster, file, given, check=check)
-    key, told = held.get()
+def run(cluster: Cluster, file: Path, declared: Mapping[str, Any] = DECLARED, *, check: bool = False) -> bool:
+    """Simulate a run, and return whether it changed anything."""
+    manager = Keys(cluster, file, declared, check=check)
+    key, roles_updated = manager.get()
     written = json.dumps(key) != (file.read_text() if file.exists() else "")
     if written and not check:
         file.write_text(json.dumps(key))
-    left = held.leave(key["id"]) if key["id"] else False
-    return told or written or left
+    expired_others = manager.leave(key["id"]) if key["id"] else False
+    return roles_updated or written or expired_others
 
 
-def test_a_key_is_made_once(cluster: Cluster, tmp_path: Path) -> None:
+def test_key_creation_is_idempotent(cluster: Cluster, tmp_path: Path) -> None:
     file = tmp_path / "key.json"
     assert run(cluster, file, check=True)
     assert not cluster.asked  # there may be no cluster yet
@@ -154,39 +160,39 @@ def test_a_key_is_made_once(cluster: Cluster, tmp_path: Path) -> None:
     assert cluster.living() == ["identity0"]
 
 
-def test_it_learns_what_it_may_do_and_stays(cluster: Cluster, tmp_path: Path) -> None:
-    file, less = tmp_path / "key.json", {**GIVEN, "role_descriptors": {}}
+def test_role_change_updates_the_key_in_place(cluster: Cluster, tmp_path: Path) -> None:
+    file, fewer_roles = tmp_path / "key.json", {**DECLARED, "role_descriptors": {}}
     run(cluster, file)
     before = file.read_text()
-    assert run(cluster, file, less, check=True)
-    assert run(cluster, file, less)
-    assert not run(cluster, file, less)
+    assert run(cluster, file, fewer_roles, check=True)
+    assert run(cluster, file, fewer_roles)
+    assert not run(cluster, file, fewer_roles)
     assert (file.read_text(), cluster.keys["identity0"]["role_descriptors"]) == (before, {})
 
 
-@pytest.mark.parametrize("lost", ["the file", "a letter", "the time", "the end"])
-def test_another_one_takes_its_place_and_it_goes_on_for_a_day(cluster: Cluster, tmp_path: Path, lost: str) -> None:
-    file, given = tmp_path / "key.json", dict(GIVEN)
+@pytest.mark.parametrize("cause", ["the file", "a letter", "the time", "the end"])
+def test_replaced_key_stays_valid_for_one_day(cluster: Cluster, tmp_path: Path, cause: str) -> None:
+    file, declared = tmp_path / "key.json", dict(DECLARED)
     run(cluster, file)
-    if lost == "the file":
+    if cause == "the file":
         file.unlink()
-    elif lost == "a letter":
+    elif cause == "a letter":
         file.write_text(json.dumps({"encoded": base64.b64encode(b"identity0:v").decode()}))
-    elif lost == "the time":
+    elif cause == "the time":
         cluster.keys["identity0"]["creation"] -= 300 * DAY * 1000
     else:
-        given["expiration"] = ""
-    assert run(cluster, file, given, check=True)
-    assert run(cluster, file, given)
-    assert not run(cluster, file, given)
+        declared["expiration"] = ""
+    assert run(cluster, file, declared, check=True)
+    assert run(cluster, file, declared)
+    assert not run(cluster, file, declared)
     assert (cluster.living(), cluster.living(0.9)) == (["identity1"], ["identity0", "identity1"])
 
 
-def test_what_killed_runs_have_made_ends_and_what_is_in_use_stays(cluster: Cluster, tmp_path: Path) -> None:
+def test_keys_from_killed_runs_expire_and_the_active_key_is_kept(cluster: Cluster, tmp_path: Path) -> None:
     file = tmp_path / "key.json"
     run(cluster, file)
     for _ in range(3):
-        Keys(cluster, tmp_path / "never-written", GIVEN, check=False).get()
+        Keys(cluster, tmp_path / "never-written", DECLARED, check=False).get()
     assert run(cluster, file, check=True)
     assert run(cluster, file)
     assert not run(cluster, file)
@@ -194,21 +200,21 @@ def test_what_killed_runs_have_made_ends_and_what_is_in_use_stays(cluster: Clust
 
 
 @pytest.mark.parametrize(
-    ("status", "says"),
+    ("status", "message"),
     [
         (403, "one of its roles needs the cluster privilege manage_own_api_key"),
         (400, "does not take this API key: no such privilege"),
         (401, "no such privilege"),
     ],
 )
-def test_what_elasticsearch_refuses(cluster: Cluster, tmp_path: Path, status: int, says: str) -> None:
+def test_api_key_refusals_are_explained(cluster: Cluster, tmp_path: Path, status: int, message: str) -> None:
     cluster.refusal = Refused("no such privilege", status)
-    with pytest.raises(Refused, match=says):
+    with pytest.raises(Refused, match=message):
         run(cluster, tmp_path / "key.json")
 
 
 @pytest.mark.parametrize("refusal", [Refused("wrong user name or password", 401), Unreachable("nobody answers")])
-def test_in_check_mode_user_and_cluster_may_still_come(cluster: Cluster, tmp_path: Path, refusal: Failed) -> None:
+def test_check_mode_tolerates_a_missing_user_or_cluster(cluster: Cluster, tmp_path: Path, refusal: Failed) -> None:
     file = tmp_path / "key.json"
     run(cluster, file)
     cluster.refusal = refusal
@@ -216,16 +222,20 @@ def test_in_check_mode_user_and_cluster_may_still_come(cluster: Cluster, tmp_pat
 
 
 @pytest.mark.parametrize(
-    ("said", "says"),
+    ("fields", "message"),
     [
-        pytest.param(key(expires=90, created=0), "", id="young"),
-        pytest.param(key(expires=30, created=-70), "the API key x ends in 30 days: run the site", id="old"),
-        pytest.param(None, "h: does not take the API key", id="none any more"),
+        pytest.param(key(expires=90, created=0), "", id="recent key"),
+        pytest.param(
+            key(expires=30, created=-70), "the API key x ends in 30 days: run the site", id="key expires soon"
+        ),
+        pytest.param(None, "h: does not take the API key", id="key is rejected"),
     ],
 )
-def test_a_login_with_a_key(monkeypatch: pytest.MonkeyPatch, said: dict[str, Any] | None, says: str) -> None:
+def test_login_check_fails_for_an_expiring_or_rejected_key(
+    monkeypatch: pytest.MonkeyPatch, fields: dict[str, Any] | None, message: str
+) -> None:
     monkeypatch.setattr(time, "time", lambda: 0.0)
-    monkeypatch.setattr(keys, "itself", lambda *_: said and {**said, "name": "x"})
+    monkeypatch.setattr(keys, "itself", lambda *_: fields and {**fields, "name": "x"})
     login = Login("elasticsearch_key", "", ("h",), 9200, "", "/ca")
-    with pytest.raises(Failed, match=says) if says else nullcontext():
+    with pytest.raises(Failed, match=message) if message else nullcontext():
         logins.log_in_with_key(login, "h", "x", "encoded")

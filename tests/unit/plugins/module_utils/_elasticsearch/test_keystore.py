@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Secure settings as people write them."""
+"""Conversion of declared secure settings to keystore values."""
 
 from __future__ import annotations
 
@@ -16,22 +16,22 @@ FILE = {"type": "service_account", "private_key": "-----BEGIN\nabc\n-----END\n"}
 
 
 @pytest.mark.parametrize(
-    ("value", "wanted"),
+    ("value", "expected"),
     [("a b ", "a b "), ("text\r\n", "text"), (12, "12"), (True, "true"), ("0", "0"), (0, "0")],
 )
-def test_a_value_is_one_line(value, wanted):
-    assert line("s3.client.default.access_key", value) == wanted
+def test_scalar_value_becomes_a_single_line(value, expected):
+    assert line("s3.client.default.access_key", value) == expected
 
 
 @pytest.mark.parametrize("value", [FILE, json.dumps(FILE, indent=2), json.dumps(FILE)])
-def test_a_file_in_json_goes_into_one_line(value):
+def test_json_file_is_serialized_to_a_single_line(value):
     text = line("gcs.client.default.credentials_file", value)
     assert "\n" not in text
     assert json.loads(text) == FILE
 
 
 @pytest.mark.parametrize(
-    ("value", "said"),
+    ("value", "message"),
     [
         ({"client": {}}, "has names below it"),
         ({}, "has names below it"),
@@ -40,6 +40,6 @@ def test_a_file_in_json_goes_into_one_line(value):
         ("a\nb", "has several lines"),
     ],
 )
-def test_what_can_not_be_a_setting_is_refused(value, said):
-    with pytest.raises(Failed, match=f"elasticsearch_keystore: s3 {said}"):
+def test_nested_empty_or_multiline_values_are_rejected(value, message):
+    with pytest.raises(Failed, match=f"elasticsearch_keystore: s3 {message}"):
         line("s3", value)

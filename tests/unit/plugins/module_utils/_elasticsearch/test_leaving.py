@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Who may leave an Elasticsearch cluster, what may become of its version, and which connections are old."""
+"""Elasticsearch member removal, upgrade paths, and connections that predate a credential rotation."""
 
 from __future__ import annotations
 
@@ -11,12 +11,12 @@ import pytest
 
 from ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch import clients, leaving, versions
 
-ALL = ("data", "ingest", "master")
+ALL_ROLES = ("data", "ingest", "master")
 
 
 def members(roles: dict[str, tuple[str, ...]], voters: str) -> leaving.Members:
-    """What is read of members whose identities are their names in capitals."""
-    nodes = {"nodes": {name.upper(): {"name": name, "roles": list(does)} for name, does in roles.items()}}
+    """Return parsed members whose node IDs are their names in uppercase."""
+    nodes = {"nodes": {name.upper(): {"name": name, "roles": list(node_roles)} for name, node_roles in roles.items()}}
     state = {"metadata": {"cluster_coordination": {"last_committed_config": list(voters)}}}
     return leaving.read_members(nodes, state)
 
@@ -24,23 +24,27 @@ def members(roles: dict[str, tuple[str, ...]], voters: str) -> leaving.Members:
 @pytest.mark.parametrize(
     ("roles", "obstacle"),
     [
-        pytest.param({"a": ALL, "b": ALL, "c": ALL}, "", id="all do all"),
-        pytest.param({"a": ALL, "b": ("data_hot",)}, "a is the only member that can be master", id="the only master"),
+        pytest.param({"a": ALL_ROLES, "b": ALL_ROLES, "c": ALL_ROLES}, "", id="all members have all roles"),
         pytest.param(
-            {"a": ALL, "b": ("master",)}, "a is the only member that can hold data", id="the only one with data"
+            {"a": ALL_ROLES, "b": ("data_hot",)},
+            "a is the only member that can be master",
+            id="the only master-eligible node",
         ),
-        pytest.param({"a": (), "b": ALL}, "", id="one that passes requests on"),
-        pytest.param({"b": ALL, "c": ALL}, "", id="dead"),
-        pytest.param({"a": ALL}, "a is the only member that can be master", id="the last one"),
+        pytest.param(
+            {"a": ALL_ROLES, "b": ("master",)}, "a is the only member that can hold data", id="the only data node"
+        ),
+        pytest.param({"a": (), "b": ALL_ROLES}, "", id="coordinating-only node"),
+        pytest.param({"b": ALL_ROLES, "c": ALL_ROLES}, "", id="dead member"),
+        pytest.param({"a": ALL_ROLES}, "a is the only member that can be master", id="last member"),
     ],
 )
-def test_a_member_leaves_when_others_can_do_what_it_does(roles: dict[str, tuple[str, ...]], obstacle: str) -> None:
+def test_member_may_leave_only_if_others_cover_its_roles(roles: dict[str, tuple[str, ...]], obstacle: str) -> None:
     assert members(roles, "ABC").obstacle("a") == obstacle
 
 
-@pytest.mark.parametrize(("voters", "silent"), [("ABC", "C"), ("AB", ""), ("ABCD", "")])
-def test_the_vote_of_a_dead_member_is_known_when_it_is_the_only_one(voters: str, silent: str) -> None:
-    assert members({"a": ALL, "b": ALL}, voters).silent_voter() == silent
+@pytest.mark.parametrize(("voters", "absent"), [("ABC", "C"), ("AB", ""), ("ABCD", "")])
+def test_absent_voter_is_identified_only_if_exactly_one_is_absent(voters: str, absent: str) -> None:
+    assert members({"a": ALL_ROLES, "b": ALL_ROLES}, voters).silent_voter() == absent
 
 
 @pytest.mark.parametrize(
@@ -60,7 +64,7 @@ def test_the_vote_of_a_dead_member_is_known_when_it_is_the_only_one(voters: str,
         ("9.2.0", "10.0.0", "which minor version of Elasticsearch 9 can become 10.0.0 is known to a newer Holdfast"),
     ],
 )
-def test_steps_that_elastic_forbids(before: str, after: str, reason: str) -> None:
+def test_unsupported_version_changes_are_refused(before: str, after: str, reason: str) -> None:
     assert versions.refusal(before, after) == reason
 
 
@@ -76,26 +80,26 @@ def test_steps_that_elastic_forbids(before: str, after: str, reason: str) -> Non
         ("8.19.3", "10.0.0", "9"),
     ],
 )
-def test_an_unsupported_jump_names_the_next_step(before: str, after: str, step: str) -> None:
+def test_unsupported_upgrade_names_the_intermediate_version(before: str, after: str, step: str) -> None:
     assert versions.refusal(before, after).endswith(f'upgrade to {step} first, with elasticsearch_version: "{step}"')
 
 
 @pytest.mark.parametrize(("target", "found"), [("8.19.21", ["six"]), ("9.2.0", ["seven", "six"])])
-def test_indices_that_a_version_can_not_read(target: str, found: list[str]) -> None:
-    made = {"six": "6082399", "seven": "7172999", "kept": "7172999", "eight": "8536000"}
-    indices = {name: {"settings": {"index.version.created": number}} for name, number in made.items()}
+def test_indices_too_old_for_the_target_version_are_listed(target: str, found: list[str]) -> None:
+    created_by = {"six": "6082399", "seven": "7172999", "kept": "7172999", "eight": "8536000"}
+    indices = {name: {"settings": {"index.version.created": number}} for name, number in created_by.items()}
     indices["kept"]["settings"]["index.verified_read_only"] = "true"
     assert versions.unreadable(indices, target) == found
 
 
-def connection(remote: str, opened: int, **more: Any) -> dict[str, Any]:
-    """A connection to the member at 10.0.0.1, as 8.19.21 tells of it."""
-    ends = {"local_address": "10.0.0.1:9200", "remote_address": remote}
-    return {**ends, "opened_time_millis": opened * 1000, "last_uri": "/orders/_doc/1", "agent": "shop/1", **more}
+def connection(remote: str, opened: int, **extra: Any) -> dict[str, Any]:
+    """Return a connection to the member at 10.0.0.1, as 8.19.21 reports it."""
+    endpoints = {"local_address": "10.0.0.1:9200", "remote_address": remote}
+    return {**endpoints, "opened_time_millis": opened * 1000, "last_uri": "/orders/_doc/1", "agent": "shop/1", **extra}
 
 
-def test_connections_from_before_programs_were_told() -> None:
-    said = [
+def test_open_client_connections_older_than_the_rotation_are_listed() -> None:
+    connections = [
         connection("10.0.9.1:4001", 10),
         connection("10.0.9.1:4002", 30),
         connection("10.0.9.1:4003", 10, closed_time_millis=15000),
@@ -105,6 +109,6 @@ def test_connections_from_before_programs_were_told() -> None:
         {"id": 7, "opened_time_millis": 10000},
     ]
     found = clients.older(
-        {"nodes": {"x": {"name": "a", "http": {"clients": said}}}}, ["10.0.9.1", "10.0.0.1", "fd00::1"], 20
+        {"nodes": {"x": {"name": "a", "http": {"clients": connections}}}}, ["10.0.9.1", "10.0.0.1", "fd00::1"], 20
     )
     assert found == ["10.0.9.1:4001 at a (shop/1)", "[fd00::1]:4006 at a (no name)"]

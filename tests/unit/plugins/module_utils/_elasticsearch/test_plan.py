@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What an inventory declares of an Elasticsearch cluster, held against what a live one says."""
+"""Planning from the declared and the live state of an Elasticsearch cluster."""
 
 from __future__ import annotations
 
@@ -20,14 +20,14 @@ from ansible_collections.holdfast.platform.plugins.module_utils._host.run import
 
 TEMPLATE: Key = ("index_templates", "orders")
 SETTING: Key = ("settings", "cluster.max_shards_per_node")
-GIVEN: dict[str, dict[str, Any]] = {
+DECLARED: dict[str, dict[str, Any]] = {
     "settings": {SETTING[1]: 1500},
     "index_templates": {
         "orders": {"index_patterns": ["orders-*"], "template": {"settings": {"number_of_replicas": 1}}}
     },
 }
-#: The same, as Elasticsearch 8.19 gives it back.
-MADE: rules.Objects = {
+#: The same objects, as Elasticsearch 8.19 returns them.
+APPLIED: rules.Objects = {
     SETTING: "1500",
     TEMPLATE: {
         "index_patterns": ["orders-*"],
@@ -35,113 +35,119 @@ MADE: rules.Objects = {
         "composed_of": [],
     },
 }
-WANTED = rules.declared(GIVEN)
+WANTED = rules.declared(DECLARED)
 
 
-def settled(made: rules.Objects = MADE) -> rules.Objects:
-    """What a cluster has after a run."""
-    ledger = {key: (rules.fingerprint(WANTED[key]), rules.fingerprint(body)) for key, body in made.items()}
-    return {**made, LEDGER_KEY: rules.ledger_body(ledger)}
+def converged(applied: rules.Objects = APPLIED) -> rules.Objects:
+    """Return the live state of a cluster after a run."""
+    ledger = {key: (rules.fingerprint(WANTED[key]), rules.fingerprint(body)) for key, body in applied.items()}
+    return {**applied, LEDGER_KEY: rules.ledger_body(ledger)}
 
 
 @pytest.mark.parametrize(
-    ("wanted", "live", "steps", "left"),
+    ("wanted", "live", "steps", "kept"),
     [
-        pytest.param(WANTED, settled(), [], [], id="as it was declared"),
+        pytest.param(WANTED, converged(), [], [], id="no drift"),
         pytest.param(
             WANTED,
             {},
             ["add cluster setting cluster.max_shards_per_node", "add index template orders"],
             [],
-            id="nothing there",
+            id="empty cluster",
         ),
         pytest.param(
             WANTED,
-            {**settled(), TEMPLATE: {**MADE[TEMPLATE], "priority": 7}},
+            {**converged(), TEMPLATE: {**APPLIED[TEMPLATE], "priority": 7}},
             ["change index template orders"],
             [],
-            id="somebody has changed it",
+            id="live object drifted",
         ),
         pytest.param(
             {**WANTED, TEMPLATE: {"index_patterns": ["other-*"]}},
-            settled(),
+            converged(),
             ["change index template orders"],
             [],
-            id="declared otherwise",
+            id="declaration changed",
         ),
         pytest.param(
             {},
-            settled(),
+            converged(),
             ["remove index template orders", "remove cluster setting cluster.max_shards_per_node"],
             [],
-            id="declared no more",
+            id="no longer declared",
         ),
         pytest.param(
-            {}, {**settled(), SETTING: "9"}, ["remove index template orders"], [SETTING], id="and changed since"
+            {},
+            {**converged(), SETTING: "9"},
+            ["remove index template orders"],
+            [SETTING],
+            id="no longer declared and drifted",
         ),
         pytest.param(
             {},
             {("settings", rules.ALLOCATION): "primaries"},
             ["let lost copies be made anew, which a restart that was cut off had stopped"],
             [],
-            id="a restart was cut off",
+            id="interrupted restart",
         ),
         pytest.param(
             {},
             {("settings", rules.EXCLUDED): rules.excluding("by-hand", "data-b1")},
             ["let all members have copies again, which a removal that was cut off had stopped"],
             [],
-            id="a removal was cut off",
+            id="interrupted removal",
         ),
-        pytest.param({}, {("settings", rules.EXCLUDED): "by-hand"}, [], [], id="somebody drains a member by hand"),
+        pytest.param({}, {("settings", rules.EXCLUDED): "by-hand"}, [], [], id="member drained manually"),
         pytest.param(
             WANTED,
-            {**settled(), (rules.TRANSIENT, SETTING[1]): "5", (rules.TRANSIENT, "undeclared"): "1"},
+            {**converged(), (rules.TRANSIENT, SETTING[1]): "5", (rules.TRANSIENT, "undeclared"): "1"},
             ["clear the transient value that overrides cluster setting cluster.max_shards_per_node"],
             [],
-            id="a transient value overrides it",
+            id="transient value overrides a setting",
         ),
-        pytest.param({}, {**MADE, ("roles", "theirs"): {}}, [], [], id="never declared"),
+        pytest.param({}, {**APPLIED, ("roles", "theirs"): {}}, [], [], id="never declared"),
         pytest.param(
             WANTED,
-            {**settled(), TEMPLATE: {**MADE[TEMPLATE], "modified_date": "2026-11-02", "created_date_millis": 5}},
+            {**converged(), TEMPLATE: {**APPLIED[TEMPLATE], "modified_date": "2026-11-02", "created_date_millis": 5}},
             [],
             [],
-            id="only dated by Elasticsearch",
+            id="only server timestamps differ",
         ),
     ],
 )
-def test_the_plan(wanted: rules.Objects, live: rules.Objects, steps: list[str], left: list[Key]) -> None:
-    found = rules.plan(wanted, live)
-    assert (found.steps, found.left) == (steps, left)
-    assert found.due == bool(steps or left)
+def test_plan_reconciles_declared_and_live_state(
+    wanted: rules.Objects, live: rules.Objects, steps: list[str], kept: list[Key]
+) -> None:
+    result = rules.plan(wanted, live)
+    assert (result.steps, result.left) == (steps, kept)
+    assert result.due == bool(steps or kept)
 
 
-def test_what_vanished_by_itself_is_forgotten_without_a_word() -> None:
-    gone = {LEDGER_KEY: settled()[LEDGER_KEY]}
-    found = rules.plan({}, gone)
-    assert (found.steps, found.due) == ([], True)
+def test_vanished_objects_update_the_ledger_without_reported_steps() -> None:
+    ledger_only = {LEDGER_KEY: converged()[LEDGER_KEY]}
+    result = rules.plan({}, ledger_only)
+    assert (result.steps, result.due) == ([], True)
 
 
 @pytest.mark.parametrize(
-    ("given", "reason"),
+    ("declared", "reason"),
     [
         ({"roles": {"shop": "all"}}, "elasticsearch_roles.shop: has to be a mapping, and is 'all'"),
         ({"component_templates": {LEDGER: {}}}, f"elasticsearch_component_templates.{LEDGER}: this name is Holdfast's"),
     ],
 )
-def test_a_wrong_declaration_is_named(given: dict[str, Any], reason: str) -> None:
+def test_invalid_declaration_error_names_the_variable(declared: dict[str, Any], reason: str) -> None:
     with pytest.raises(Failed, match=reason):
-        rules.declared(given)
+        rules.declared(declared)
 
 
-def test_a_ledger_of_a_newer_format_stops_the_run() -> None:
+def test_newer_ledger_format_is_refused() -> None:
     with pytest.raises(Failed, match="has format 2: a newer Holdfast wrote it"):
         rules.plan({}, {LEDGER_KEY: {"_meta": {"format": 2}}})
 
 
 @pytest.mark.parametrize(
-    ("section", "said", "found"),
+    ("section", "response", "result"),
     [
         # https://www.elastic.co/guide/en/elasticsearch/reference/8.19/ilm-get-lifecycle.html
         (
@@ -157,15 +163,15 @@ def test_a_ledger_of_a_newer_format_stops_the_run() -> None:
         ),
     ],
 )
-def test_answers_are_read_as_documented(section: str, said: Any, found: Any) -> None:
-    assert KINDS[section].read(said) == found
+def test_documented_api_responses_are_parsed(section: str, response: Any, result: Any) -> None:
+    assert KINDS[section].read(response) == result
 
 
-def test_a_name_may_hold_anything() -> None:
+def test_object_name_is_url_encoded() -> None:
     assert rules.where(("pipelines", "a/b ü?")) == "/_ingest/pipeline/a%2Fb%20%C3%BC%3F"
 
 
-def test_a_seal_breaks_when_the_password_or_its_hash_changes() -> None:
+def test_password_seal_changes_with_the_password_or_its_hash() -> None:
     seal = rules.seal("$2a$10$x", "right")
     live = {LEDGER_KEY: rules.ledger_body({}, {"shop": seal})}
     assert rules.read_seals(live) == {"shop": seal}
@@ -174,8 +180,8 @@ def test_a_seal_breaks_when_the_password_or_its_hash_changes() -> None:
 
 
 @pytest.mark.parametrize("value", [None, "by-hand", "by-hand,x-*"])
-def test_a_member_that_leaves_is_named_beside_others_and_taken_back(value: str | None) -> None:
-    once = rules.excluding(value, "data-b1")
-    assert once.endswith("data-b1")
-    assert rules.excluding(once, "data-c1") == rules.excluding(value, "data-c1")
-    assert rules.not_excluding(once) == value
+def test_allocation_exclusion_is_added_and_removed_beside_existing_ones(value: str | None) -> None:
+    excluded = rules.excluding(value, "data-b1")
+    assert excluded.endswith("data-b1")
+    assert rules.excluding(excluded, "data-c1") == rules.excluding(value, "data-c1")
+    assert rules.not_excluding(excluded) == value

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Which copies are kept, and what comes back of one."""
+"""Snapshot retention, snapshot selection and restore planning."""
 
 from __future__ import annotations
 
@@ -26,7 +26,7 @@ NOW = 1_800_000_000.0
 
 
 def snapshot(name: str, age: float, *, cluster: str = "ours", state: str = "SUCCESS", demanded: bool = False) -> Any:
-    """As Elasticsearch describes one."""
+    """Return a snapshot as Elasticsearch describes it."""
     mark = {"cluster": cluster, "demanded": demanded}
     return {
         "snapshot": name,
@@ -37,7 +37,7 @@ def snapshot(name: str, age: float, *, cluster: str = "ours", state: str = "SUCC
 
 
 @pytest.mark.parametrize(
-    ("found", "keep", "gone"),
+    ("available", "keep", "deleted"),
     [
         pytest.param(
             [snapshot(f"h{n}", n * HOUR) for n in range(5)], {"hourly": 3}, ["h3", "h4"], id="the newest hours"
@@ -52,13 +52,13 @@ def snapshot(name: str, age: float, *, cluster: str = "ours", state: str = "SUCC
             [snapshot("new", 0), snapshot("theirs", 90 * DAY, cluster="older")],
             {"hourly": 1},
             [],
-            id="another cluster's",
+            id="snapshot of another cluster is kept",
         ),
         pytest.param(
             [snapshot("new", 0), snapshot("cut", HOUR, state="FAILED"), snapshot("now", 0, state="IN_PROGRESS")],
             {"hourly": 9},
             ["cut"],
-            id="one that failed, not one under way",
+            id="failed snapshot is deleted, running one is kept",
         ),
         pytest.param(
             [
@@ -68,26 +68,28 @@ def snapshot(name: str, age: float, *, cluster: str = "ours", state: str = "SUCC
             ],
             {"hourly": 1},
             ["long ago"],
-            id="asked for, two weeks",
+            id="on-demand snapshots are kept for two weeks",
         ),
         pytest.param(
             [snapshot("new", 0), snapshot("old", DAY), snapshot("asked", 0, demanded=True)],
             {"hourly": 0},
             [],
-            id="no count deletes nothing",
+            id="a count of zero deletes nothing",
         ),
         pytest.param([snapshot(f"h{n}", n * HOUR) for n in range(3)], {"hourly": -1}, [], id="-1"),
         pytest.param([snapshot(f"h{n}", n * HOUR) for n in range(3)], {"hourly": "unlimited"}, [], id="unlimited"),
         pytest.param([snapshot(f"s{n}", n) for n in range(3)], {"last": 2}, ["s2"], id="the last two"),
-        pytest.param([snapshot("only", 0)], {}, [], id="nothing is kept by nobody's wish"),
-        pytest.param([snapshot("cut", 0, state="FAILED")], {"hourly": 1}, [], id="no whole copy yet"),
+        pytest.param([snapshot("only", 0)], {}, [], id="empty policy deletes nothing"),
+        pytest.param([snapshot("cut", 0, state="FAILED")], {"hourly": 1}, [], id="no successful snapshot yet"),
     ],
 )
-def test_copies_go_when_no_period_keeps_them(found: list[Any], keep: dict[str, Any], gone: list[str]) -> None:
-    assert snapshots.surplus(found, "ours", keep, "shared", NOW) == gone
+def test_retention_selects_the_snapshots_to_delete(
+    available: list[Any], keep: dict[str, Any], deleted: list[str]
+) -> None:
+    assert snapshots.surplus(available, "ours", keep, "shared", NOW) == deleted
 
 
-def test_an_unknown_period_deletes_nothing() -> None:
+def test_unknown_retention_period_is_rejected() -> None:
     with pytest.raises(Failed, match=r"elasticsearch_backup_keep\.hours: unknown period"):
         snapshots.surplus([snapshot("new", 0)], "ours", {"hours": 24}, "shared", NOW)
 
@@ -111,7 +113,7 @@ EVERYTHING = ["logs", "orders-1", "orders-2"]
 
 
 @pytest.mark.parametrize(
-    ("wish", "cluster", "names", "whole", "note"),
+    ("restore_request", "cluster", "names", "with_global_state", "note"),
     [
         pytest.param(Wish(), Cluster("new"), EVERYTHING, True, "API keys are now", id="a new cluster"),
         pytest.param(Wish(), Cluster("new", [*AUTOMATIC, ".security-7"]), EVERYTHING, True, "", id="with ILM history"),
@@ -126,58 +128,73 @@ EVERYTHING = ["logs", "orders-1", "orders-2"]
         pytest.param(Wish(["logs"], "old-"), Cluster("lost", ["logs"]), ["logs"], False, "", id="with a prefix"),
     ],
 )
-def test_what_is_restored(wish: Wish, cluster: Cluster, names: list[str], whole: bool, note: str) -> None:
-    plan = restoring.plan(wish, SNAPSHOT, cluster)
-    assert (plan.names, plan.whole, plan.detach) == (names, whole, bool(wish.names))
+def test_restore_plan_selects_indices_and_global_state(
+    restore_request: Wish, cluster: Cluster, names: list[str], with_global_state: bool, note: str
+) -> None:
+    plan = restoring.plan(restore_request, SNAPSHOT, cluster)
+    assert (plan.names, plan.whole, plan.detach) == (names, with_global_state, bool(restore_request.names))
     assert note in " ".join(plan.notes)
 
 
 @pytest.mark.parametrize(
-    ("wish", "there", "message"),
+    ("restore_request", "existing", "message"),
     [
         (Wish(["orders-1"]), ["orders-1"], "orders-1 exists. Delete it first"),
         (Wish(["orders-1"], "old-"), ["old-orders-1"], "old-orders-1 exists"),
         (Wish(["ilm-*"]), [], "has no application indices that match"),
     ],
 )
-def test_a_restore_that_would_replace_or_restore_nothing_fails(wish: Wish, there: list[str], message: str) -> None:
+def test_restore_that_would_overwrite_or_match_nothing_fails(
+    restore_request: Wish, existing: list[str], message: str
+) -> None:
     with pytest.raises(Failed, match=message):
-        restoring.plan(wish, SNAPSHOT, Cluster("lost", there))
+        restoring.plan(restore_request, SNAPSHOT, Cluster("lost", existing))
 
 
-def made(hour: int, cluster: str, *names: str, replaces: tuple[str, ...] = ()) -> Snapshot:
+def snapshot_at(hour: int, cluster: str, *names: str, replaces: tuple[str, ...] = ()) -> Snapshot:
     """A snapshot that is named after its hour."""
     return Snapshot(Copy("s3", f"{hour:08}", NOW + hour * HOUR), cluster, ["holdfast-verify", *names], [], replaces)
 
 
-LOST = [made(1, "lost", "orders", "gone"), made(2, "lost", "orders")]
-RIVAL = [*LOST, made(3, "new", "orders")]
-RECOVERED = [*LOST, made(3, "new"), made(4, "new", "orders", replaces=("lost",))]
+LOST = [snapshot_at(1, "lost", "orders", "gone"), snapshot_at(2, "lost", "orders")]
+TWO_CLUSTERS = [*LOST, snapshot_at(3, "new", "orders")]
+RECOVERED = [*LOST, snapshot_at(3, "new"), snapshot_at(4, "new", "orders", replaces=("lost",))]
 
 
 @pytest.mark.parametrize(
-    ("found", "options", "hour"),
+    ("available", "options", "hour"),
     [
-        pytest.param([*LOST, made(3, "new", "holdfast-logs-audit-1", *AUTOMATIC)], {}, 2, id="not the empty cluster's"),
-        pytest.param(LOST, {"patterns": ["gone"]}, 1, id="the last one that has the index"),
-        pytest.param(RIVAL, {"cluster": "lost"}, 2, id="a cluster by UUID"),
-        pytest.param(RIVAL, {"cluster": "current"}, 3, id="the running cluster"),
-        pytest.param(RIVAL, {"target": "00000003"}, 3, id="by name"),
-        pytest.param(RIVAL, {"target": spell(NOW + 2.5 * HOUR)}, 2, id="before the new cluster"),
+        pytest.param(
+            [*LOST, snapshot_at(3, "new", "holdfast-logs-audit-1", *AUTOMATIC)],
+            {},
+            2,
+            id="snapshot of the empty cluster is skipped",
+        ),
+        pytest.param(LOST, {"patterns": ["gone"]}, 1, id="latest snapshot that has the index"),
+        pytest.param(TWO_CLUSTERS, {"cluster": "lost"}, 2, id="a cluster by UUID"),
+        pytest.param(TWO_CLUSTERS, {"cluster": "current"}, 3, id="the running cluster"),
+        pytest.param(TWO_CLUSTERS, {"target": "00000003"}, 3, id="by name"),
+        pytest.param(TWO_CLUSTERS, {"target": spell(NOW + 2.5 * HOUR)}, 2, id="before the new cluster"),
         pytest.param(RECOVERED, {}, 4, id="after a recovery"),
         pytest.param(RECOVERED, {"target": spell(NOW + 3.5 * HOUR)}, 2, id="during the recovery"),
         pytest.param(RECOVERED, {"patterns": ["gone"]}, 1, id="an index that only the predecessor had"),
     ],
 )
-def test_which_snapshot_is_restored(found: list[Snapshot], options: dict[str, Any], hour: int) -> None:
-    assert int(catalog.choose(found, "new", **options).copy.id) == hour
+def test_restore_selects_the_latest_matching_snapshot(
+    available: list[Snapshot], options: dict[str, Any], hour: int
+) -> None:
+    assert int(catalog.choose(available, "new", **options).copy.id) == hour
 
 
 @pytest.mark.parametrize(
-    ("found", "options", "message"),
+    ("available", "options", "message"),
     [
-        (RIVAL, {}, r"several clusters.*Cluster lost: newest snapshot 00000002.*Cluster new \(the running one\)"),
-        (RIVAL, {"patterns": ["orders"]}, "several clusters"),
+        (
+            TWO_CLUSTERS,
+            {},
+            r"several clusters.*Cluster lost: newest snapshot 00000002.*Cluster new \(the running one\)",
+        ),
+        (TWO_CLUSTERS, {"patterns": ["orders"]}, "several clusters"),
         (LOST, {"cluster": "current"}, "no snapshot is of cluster current"),
         (LOST, {"patterns": ["order"]}, "no snapshot that fits has order; the newest, 00000002 .* has orders"),
         (LOST, {"target": "00000009"}, "there is no snapshot 00000009"),
@@ -185,12 +202,14 @@ def test_which_snapshot_is_restored(found: list[Snapshot], options: dict[str, An
         ([], {}, "no readable repository has a complete snapshot"),
     ],
 )
-def test_a_restore_does_not_guess(found: list[Snapshot], options: dict[str, Any], message: str) -> None:
+def test_ambiguous_or_unmatched_snapshot_selection_fails(
+    available: list[Snapshot], options: dict[str, Any], message: str
+) -> None:
     with pytest.raises(Failed, match=message):
-        catalog.choose(found, "new", **options)
+        catalog.choose(available, "new", **options)
 
 
-def test_an_index_is_back_when_all_of_its_parts_answer() -> None:
+def test_index_is_restored_once_its_primary_shards_are_started() -> None:
     def shard(index: str, state: str, prirep: str = "p") -> dict[str, str]:
         return {"index": index, "state": state, "prirep": prirep}
 
@@ -202,7 +221,7 @@ def test_an_index_is_back_when_all_of_its_parts_answer() -> None:
     assert restoring.missing([shard("orders-1", "STARTED"), replica, shard(stream, "STARTED")], names) == ([], False)
 
 
-def test_an_older_cluster_is_known_by_its_copies(tmp_path: Path) -> None:
+def test_previous_cluster_is_detected_from_its_snapshot_repository(tmp_path: Path) -> None:
     assert founding.older([str(tmp_path), str(tmp_path / "missing")]) == []
     (tmp_path / "index.latest").write_bytes((17).to_bytes(8, "big"))
     assert [loss.name for loss in founding.older([str(tmp_path)])] == [f"elasticsearch/{tmp_path.name}-17"]

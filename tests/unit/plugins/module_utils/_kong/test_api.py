@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What is asked of Kong's Admin API, and what becomes of answers that are none."""
+"""Requests to Kong's Admin API, and the handling of errors and lost responses."""
 
 from __future__ import annotations
 
@@ -15,11 +15,11 @@ from ansible_collections.holdfast.platform.plugins.module_utils._host.run import
 from ansible_collections.holdfast.platform.plugins.module_utils._host.wait import Clock
 from ansible_collections.holdfast.platform.plugins.module_utils._kong import api, stored
 
-TEXT = b'{"consumers":[{"username":"office","keyauth_credentials":[{"key":\n"open-sesame"\n}]}]}'
+CONFIG = b'{"consumers":[{"username":"office","keyauth_credentials":[{"key":\n"open-sesame"\n}]}]}'
 
 
 class Kong(api.Steady):
-    """Keeps entities by path. problems: what its next requests that change something come to. lacks: a kind's path."""
+    """Stores entities by path. problems: errors for the next write requests. lacks: an entity path that returns 404."""
 
     def __init__(self, *problems: Exception, lacks: str = "") -> None:
         super().__init__(["https://127.0.0.1:8444"])
@@ -31,70 +31,70 @@ class Kong(api.Steady):
         kind, _, identity = path.strip("/").partition("?")[0].partition("/")
         if kind == self.lacks:
             raise FailedError("HTTP 404: Not found", 404)
-        held = self.held.setdefault(kind, {})
+        entities = self.held.setdefault(kind, {})
         if method == "GET":
-            every = list(held.values())
-            if kind != "consumers" or len(every) < 2:
-                return {"data": every, "next": None}
-            page = int("offset" in path)  # one at a time
-            return {"data": every[page : page + 1], "next": None if page else f"{path}&offset=x"}
+            listed = list(entities.values())
+            if kind != "consumers" or len(listed) < 2:
+                return {"data": listed, "next": None}
+            page = int("offset" in path)  # one entity per page
+            return {"data": listed[page : page + 1], "next": None if page else f"{path}&offset=x"}
         if self.problems:
             raise self.problems.pop(0)
         if method == "DELETE":
-            del held[identity]
+            del entities[identity]
         else:
-            held[identity] = {**held.get(identity, {}), **body}
+            entities[identity] = {**entities.get(identity, {}), **body}
         return None
 
 
-def bring(kong: Kong, text: bytes = TEXT) -> tuple[list[str], float]:
+def apply_config(kong: Kong, text: bytes = CONFIG) -> tuple[list[str], float]:
     now = [0.0]
     clock = Clock(lambda: now[0], lambda seconds: now.__setitem__(0, now[0] + seconds))
     return stored.told(api.bring(kong, text, 30, clock).steps), now[0]
 
 
-def test_members_have_heard_of_a_change_when_it_ends() -> None:
+def test_apply_waits_for_propagation_only_after_a_change() -> None:
     kong = Kong()
-    assert bring(kong) == (["write consumer office", "write key of consumer office"], api.HEARD)
-    assert bring(kong) == ([], 0)
+    assert apply_config(kong) == (["write consumer office", "write key of consumer office"], api.HEARD)
+    assert apply_config(kong) == ([], 0)
 
 
 def test_all_pages_are_read() -> None:
     kong = Kong()
     declared = json.dumps({"consumers": [{"username": name} for name in ("office", "phone")]}).encode()
-    bring(kong, declared)
-    assert bring(kong, declared) == ([], 0)
+    apply_config(kong, declared)
+    assert apply_config(kong, declared) == ([], 0)
 
 
 @pytest.mark.parametrize("problem", [FailedError("no database", 500), LostError("timed out")])
-def test_a_database_with_a_new_leader_is_waited_for(problem: Exception) -> None:
-    steps, seconds = bring(Kong(problem, problem))
+def test_writes_are_retried_during_a_database_failover(problem: Exception) -> None:
+    steps, seconds = apply_config(Kong(problem, problem))
     assert (steps[0], seconds) == ("write consumer office", 2 + api.HEARD)
 
 
-def test_one_that_stays_away_is_told_of() -> None:
+def test_persistent_database_outage_is_reported() -> None:
     with pytest.raises(Failed, match="consumer office: no database"):
-        bring(Kong(*[FailedError("no database", 500)] * 40))
+        apply_config(Kong(*[FailedError("no database", 500)] * 40))
 
 
-def test_what_is_refused_is_told_at_once_and_without_credentials() -> None:
+def test_refusal_is_reported_at_once_with_credentials_masked() -> None:
     with pytest.raises(Failed, match=r"^consumer office: HTTP 409: '\*+' is taken$"):
-        bring(Kong(FailedError("HTTP 409: 'open-sesame' is taken", 409)))
+        apply_config(Kong(FailedError("HTTP 409: 'open-sesame' is taken", 409)))
 
 
-def test_a_kind_that_this_kong_does_not_know_is_empty() -> None:
+def test_entity_type_unknown_to_kong_is_read_as_empty() -> None:
     assert api.held(Kong(lacks="jwts"))["jwt_secrets"] == []
 
 
 def test_members_get_time_to_load_a_plugin_before_its_route() -> None:
     service = {"name": "shop", "routes": [{"name": "shop"}], "plugins": [{"name": "key-auth"}]}
-    steps, seconds = bring(Kong(), json.dumps({"services": [service]}).encode())
+    steps, seconds = apply_config(Kong(), json.dumps({"services": [service]}).encode())
     assert steps[1:] == ["write plugin key-auth of service shop", "write route shop of service shop"]
     assert seconds == 2 * api.HEARD
 
 
-def test_only_a_deletion_may_find_nothing() -> None:
-    gone = FailedError("HTTP 404: Not found", 404)
-    api.take(Kong(gone), [stored.Step("DELETE", "services", "1", "service shop", "/services/1")])
+def test_http_404_is_tolerated_only_for_a_deletion() -> None:
+    not_found = FailedError("HTTP 404: Not found", 404)
+    api.take(Kong(not_found), [stored.Step("DELETE", "services", "1", "service shop", "/services/1")])
     with pytest.raises(FailedError, match="service shop: HTTP 404"):
-        api.take(Kong(gone), [stored.Step("PUT", "services", "1", "service shop", "/services/1", {})])
+        api.take(Kong(not_found), [stored.Step("PUT", "services", "1", "service shop", "/services/1", {})])

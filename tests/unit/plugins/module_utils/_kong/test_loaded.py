@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What is done with each answer of Kong to a configuration."""
+"""Handling of Kong's responses when a declarative configuration is loaded."""
 
 from __future__ import annotations
 
@@ -14,26 +14,26 @@ from ansible_collections.holdfast.platform.plugins.module_utils._host.run import
 from ansible_collections.holdfast.platform.plugins.module_utils._host.wait import Clock
 from ansible_collections.holdfast.platform.plugins.module_utils._kong import loaded
 
-TEXT = b'{"consumers":[{"keyauth_credentials":[{"key":\n"open-sesame"\n}]}]}'
+CONFIG = b'{"consumers":[{"keyauth_credentials":[{"key":\n"open-sesame"\n}]}]}'
 
 
 class Kong:
-    """Answers in turn, and counts how often it was given something."""
+    """Returns the given responses in order, and counts the POST requests."""
 
     urls = ("https://127.0.0.1:8444",)
 
-    def __init__(self, *answers: Any, after: str = "0" * 32) -> None:
-        self.answers, self.after, self.posts = list(answers), after, 0
+    def __init__(self, *responses: Any, after: str = "0" * 32) -> None:
+        self.answers, self.after, self.posts = list(responses), after, 0
 
     def request(self, _: str, path: str, *, method: str = "GET", **__: Any) -> Any:
         if method == "GET":
             assert path == "/status"
             return {"configuration_hash": self.after}
         self.posts += 1
-        answer = self.answers.pop(0)
-        if isinstance(answer, Exception):
-            raise answer
-        return answer
+        response = self.answers.pop(0)
+        if isinstance(response, Exception):
+            raise response
+        return response
 
 
 def fake_clock() -> Clock:
@@ -42,7 +42,7 @@ def fake_clock() -> Clock:
 
 
 def load(kong: Kong) -> None:
-    loaded.load(kong, TEXT, 30, fake_clock())
+    loaded.load(kong, CONFIG, 30, fake_clock())
 
 
 def test_read_waits_until_the_admin_api_listens() -> None:
@@ -60,38 +60,38 @@ def test_read_waits_until_the_admin_api_listens() -> None:
 
 
 @pytest.mark.parametrize(
-    "answers",
+    "responses",
     [[{}], [FailedError("same", 304)], [FailedError("busy", 429), FailedError("busy", 429), {}]],
 )
-def test_it_is_taken(answers: list[Any]) -> None:
-    kong = Kong(*answers)
+def test_load_accepts_success_or_304_and_retries_on_429(responses: list[Any]) -> None:
+    kong = Kong(*responses)
     load(kong)
-    assert kong.posts == len(answers)
+    assert kong.posts == len(responses)
 
 
-def test_what_is_refused_is_told_without_credentials() -> None:
-    said = "HTTP 400: entity with key set to 'open-sesame' already declared"
+def test_rejected_configuration_is_reported_with_credentials_masked() -> None:
+    message = "HTTP 400: entity with key set to 'open-sesame' already declared"
     with pytest.raises(Failed, match=r"HTTP 400: entity with key set to '\*+' already declared"):
-        load(Kong(FailedError(said, 400)))
+        load(Kong(FailedError(message, 400)))
 
 
-def test_a_lost_answer_is_looked_up_and_nothing_repeated() -> None:
-    kong = Kong(LostError("timed out"), after=loaded.sum_of(TEXT))
+def test_lost_response_is_resolved_by_config_hash_without_a_retry() -> None:
+    kong = Kong(LostError("timed out"), after=loaded.sum_of(CONFIG))
     load(kong)
     assert kong.posts == 1
     with pytest.raises(Failed, match="has not arrived: timed out"):
         load(Kong(LostError("timed out")))
 
 
-def test_a_kong_that_stays_busy_is_given_up() -> None:
+def test_load_times_out_when_kong_stays_busy() -> None:
     kong = Kong(*[FailedError("HTTP 429: busy", 429)] * 99)
     with pytest.raises(Failed, match="busy"):
         load(kong)
     assert kong.posts < 40
 
 
-def test_upstreams_that_nobody_serves() -> None:
-    class Told(Kong):
+def test_upstreams_not_reported_healthy_are_listed() -> None:
+    class KongWithUpstreams(Kong):
         def request(self, _: str, path: str, **__: Any) -> Any:
             return {
                 "/upstreams/a/health?balancer_health=1": {"data": {"health": "HEALTHY"}},
@@ -100,4 +100,4 @@ def test_upstreams_that_nobody_serves() -> None:
             }[path]
 
     text = b'{"upstreams": [{"name": "a"}, {"name": "b"}, {"name": "c"}]}'
-    assert list(loaded.unserved(Told(), text)) == ["b", "c"]
+    assert list(loaded.unserved(KongWithUpstreams(), text)) == ["b", "c"]

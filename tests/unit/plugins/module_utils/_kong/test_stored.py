@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What is created, changed and deleted in a Kong with a database, and what stays."""
+"""Which entities are created, updated, deleted and kept in a database-backed Kong."""
 
 from __future__ import annotations
 
@@ -14,16 +14,16 @@ import pytest
 from ansible_collections.holdfast.platform.plugins.module_utils._kong import led, stored
 from ansible_collections.holdfast.platform.plugins.module_utils._kong.stored import KINDS, Plan, Step
 
-AUTHORITY = "11111111-1111-4111-8111-111111111111"
+CA_ID = "11111111-1111-4111-8111-111111111111"
 DECLARED: dict[str, Any] = {
     "_format_version": "3.0",
-    "ca_certificates": [{"id": AUTHORITY, "cert": "PEM\n"}],
+    "ca_certificates": [{"id": CA_ID, "cert": "PEM\n"}],
     "upstreams": [{"name": "shop", "targets": [{"target": "10.0.0.5:80", "weight": 100}]}],
     "services": [
         {
             "name": "shop",
             "host": "shop",
-            "ca_certificates": [AUTHORITY],
+            "ca_certificates": [CA_ID],
             "routes": [{"name": "shop", "hosts": ["shop.x"], "snis": ["shop.x"], "plugins": [{"name": "cors"}]}],
             "plugins": [{"name": "key-auth", "config": {}}],
         }
@@ -39,7 +39,7 @@ DECLARED: dict[str, Any] = {
     "plugins": [{"name": "prometheus"}],
 }
 ALL = {
-    "CA certificate " + AUTHORITY,
+    "CA certificate " + CA_ID,
     "upstream shop",
     "target 10.0.0.5:80 of upstream shop",
     "service shop",
@@ -54,15 +54,15 @@ ALL = {
 
 
 class Kong:
-    """Holds entities, with a default that nobody declares."""
+    """Stores entities, and adds a default value that is never declared."""
 
     def __init__(self) -> None:
         self.held: dict[str, list[dict[str, Any]]] = {kind: [] for kind in KINDS}
 
     def take(self, steps: list[Step]) -> None:
         for step in steps:
-            old = next((one for one in self.held[step.kind] if one["id"] == step.identity), {})
-            kept = [one for one in self.held[step.kind] if one["id"] != step.identity]
+            old = next((item for item in self.held[step.kind] if item["id"] == step.identity), {})
+            kept = [item for item in self.held[step.kind] if item["id"] != step.identity]
             if step.body is not None:
                 before = old if step.method == "PATCH" else {"retries": 5, "created_at": 1}
                 kept.append({**before, **copy.deepcopy(dict(step.body))})
@@ -77,17 +77,17 @@ class Kong:
 
 @pytest.fixture
 def kong() -> Kong:
-    """It serves what is declared."""
-    made = Kong()
-    made.bring(DECLARED)
-    return made
+    """Return a fake Kong with DECLARED applied."""
+    fake = Kong()
+    fake.bring(DECLARED)
+    return fake
 
 
 def names(plan: Plan) -> list[str]:
     return stored.told(plan.steps)
 
 
-def test_what_is_declared_comes_in_the_order_in_which_it_is_needed() -> None:
+def test_entities_are_created_in_dependency_order() -> None:
     plan = Kong().bring(DECLARED)
     assert {step.name for step in plan.steps} == ALL
     known = set[str]()
@@ -98,21 +98,21 @@ def test_what_is_declared_comes_in_the_order_in_which_it_is_needed() -> None:
         known.add(step.identity)
 
 
-def test_it_is_the_same_afterwards(kong: Kong) -> None:
+def test_second_apply_changes_nothing(kong: Kong) -> None:
     plan = kong.bring(DECLARED)
     assert (plan.steps, plan.others) == ([], [])
 
 
-def test_names_and_identities_tell_no_credential(kong: Kong) -> None:
+def test_step_names_paths_ids_and_tags_contain_no_credential(kong: Kong) -> None:
     plan = Kong().bring(DECLARED)
     assert "open-sesame" not in str([(step.name, step.path, step.identity) for step in plan.steps])
-    tags = [tag for kind in kong.held.values() for one in kind for tag in one["tags"]]
+    tags = [tag for kind in kong.held.values() for item in kind for tag in item["tags"]]
     assert all(tag.startswith(stored.MARK) and "sesame" not in tag for tag in tags)
 
 
-def test_lists_of_words_are_no_entities(kong: Kong) -> None:
+def test_string_lists_stay_fields_and_nested_entities_are_split_off(kong: Kong) -> None:
     [service], [route] = kong.held["services"], kong.held["routes"]
-    assert (service["ca_certificates"], route["snis"]) == ([AUTHORITY], ["shop.x"])
+    assert (service["ca_certificates"], route["snis"]) == ([CA_ID], ["shop.x"])
     assert "plugins" not in route
 
 
@@ -120,19 +120,19 @@ def test_lists_of_words_are_no_entities(kong: Kong) -> None:
     ("kind", "change", "name"),
     [
         ("services", {"host": "other"}, "service shop"),
-        ("services", {"retries": 9}, "service shop"),  # which nobody declared
+        ("services", {"retries": 9}, "service shop"),  # an undeclared field
         ("targets", {"weight": 0}, "target 10.0.0.5:80 of upstream shop"),
         ("keyauth_credentials", {"tags": []}, "key of consumer office"),
-        ("plugins", {"tags": [stored.UNFINISHED]}, "plugin cors of route shop"),  # killed in between
+        ("plugins", {"tags": [stored.UNFINISHED]}, "plugin cors of route shop"),  # left by a killed run
     ],
 )
-def test_what_somebody_changed_is_put_right(kong: Kong, kind: str, change: dict[str, Any], name: str) -> None:
+def test_drifted_entity_is_rewritten_once(kong: Kong, kind: str, change: dict[str, Any], name: str) -> None:
     kong.held[kind][0] |= change
     assert names(kong.bring(DECLARED)) == [f"write {name}"]
     assert names(kong.bring(DECLARED)) == []
 
 
-def test_what_is_not_declared_any_more_goes_and_the_rest_stays(kong: Kong) -> None:
+def test_undeclared_entities_are_deleted_and_unmanaged_ones_kept(kong: Kong) -> None:
     kong.held["services"].append({"id": "by-hand", "name": "mine", "tags": None})
     kong.held["routes"].append({"id": "its-route", "name": "mine", "service": {"id": "by-hand"}, "tags": ["x"]})
     plan = kong.bring({**DECLARED, "services": [], "consumers": []})
@@ -147,10 +147,10 @@ def test_what_is_not_declared_any_more_goes_and_the_rest_stays(kong: Kong) -> No
         "delete service shop",
     ]
     assert plan.others == ["service mine", "route mine of service mine"]
-    assert [one["id"] for one in kong.held["services"]] == ["by-hand"]
+    assert [item["id"] for item in kong.held["services"]] == ["by-hand"]
 
 
-def test_what_was_there_by_the_same_name_is_taken_over() -> None:
+def test_existing_entities_that_match_a_declaration_are_adopted() -> None:
     kong = Kong()
     kong.held["services"] = [{"id": "old", "name": "shop", "host": "elsewhere", "tags": ["mine"]}]
     kong.held["ca_certificates"] = [{"id": "old-ca", "cert": "PEM", "tags": None}]
@@ -162,14 +162,14 @@ def test_what_was_there_by_the_same_name_is_taken_over() -> None:
     assert kong.bring(DECLARED).steps == []
 
 
-def test_a_target_is_made_below_its_upstream() -> None:
+def test_target_is_created_under_its_upstream() -> None:
     steps = {step.kind: step for step in Kong().bring(DECLARED).steps}
     upstream = steps["upstreams"].identity
     assert (steps["targets"].method, steps["targets"].path) == ("POST", f"/upstreams/{upstream}/targets")
     assert steps["upstreams"].path == f"/upstreams/{upstream}"
 
 
-def test_tags_of_the_site_stay_beside_the_mark() -> None:
+def test_declared_tags_are_kept_beside_the_ownership_tag() -> None:
     kong, declared = Kong(), {"services": [{"name": "shop", "host": "x", "tags": ["team-a"]}]}
     kong.bring(declared)
     assert kong.held["services"][0]["tags"][0] == "team-a"
@@ -185,19 +185,19 @@ def test_leaving_hybrid_mode_deletes_the_marker_last_and_its_target_first() -> N
     ]
 
 
-def protected(where: str, route: str = "orders") -> dict[str, Any]:
+def protected(scope: str, route: str = "orders") -> dict[str, Any]:
     """Return a configuration with one route, and key-auth on the route, its service or globally."""
-    auth = {place: [{"name": "key-auth"}] if place == where else [] for place in ("route", "service", "global")}
+    auth = {place: [{"name": "key-auth"}] if place == scope else [] for place in ("route", "service", "global")}
     routes = [{"name": route, "paths": ["/"], "plugins": auth["route"]}]
     service = {"name": "orders", "host": "orders", "routes": routes, "plugins": auth["service"]}
     return {"services": [service], "plugins": auth["global"]}
 
 
 def exposed(routes: list[dict[str, Any]], plugins: list[dict[str, Any]]) -> list[str]:
-    """Return the routes that lead to a service without any plugin."""
-    scopes = [(one.get("route") or one.get("service") or {}).get("id") for one in plugins]
-    served = [one for one in routes if one.get("service")]
-    return [one["name"] for one in served if not {None, one["id"], one["service"]["id"]}.intersection(scopes)]
+    """Return the routes that reach a service without any plugin."""
+    scopes = [(item.get("route") or item.get("service") or {}).get("id") for item in plugins]
+    served = [item for item in routes if item.get("service")]
+    return [item["name"] for item in served if not {None, item["id"], item["service"]["id"]}.intersection(scopes)]
 
 
 STATES = [{}, protected("route"), protected("route", "renamed"), protected("service"), protected("global")]
@@ -214,11 +214,11 @@ def test_a_route_is_never_served_without_its_plugin(before: dict[str, Any], afte
         moments = moments[-1:] if step.wait else moments
         kong.take([step])
         moments.append(copy.deepcopy(kong.held))
-        assert not any(exposed(one["routes"], other["plugins"]) for one in moments for other in moments), step.name
+        assert not any(exposed(item["routes"], other["plugins"]) for item in moments for other in moments), step.name
         interrupted = copy.deepcopy(kong)
         interrupted.bring(after)
         assert interrupted.bring(after).steps == []
-        assert [bool(one["service"]) for one in interrupted.held["routes"]] == [True] * bool(after)
+        assert [bool(item["service"]) for item in interrupted.held["routes"]] == [True] * bool(after)
 
 
 @pytest.mark.parametrize(
@@ -233,7 +233,7 @@ def test_a_route_is_never_served_without_its_plugin(before: dict[str, Any], afte
             {"name": "mine"},
             "service",
             [
-                f"CA certificate {AUTHORITY}",
+                f"CA certificate {CA_ID}",
                 "upstream shop",
                 "target 10.0.0.5:80 of upstream shop",
                 "service shop",
@@ -242,15 +242,15 @@ def test_a_route_is_never_served_without_its_plugin(before: dict[str, Any], afte
         ),
     ],
 )
-def test_what_others_depend_on_is_kept(
+def test_entities_that_unmanaged_entities_depend_on_are_kept(
     kong: Kong, kind: str, entity: dict[str, Any], parent: str, kept: list[str]
 ) -> None:
     kong.held[kind].append({**entity, "id": "foreign", parent: {"id": kong.held[stored.PARENTS[parent]][0]["id"]}})
     plan = kong.bring({})
     assert plan.kept == kept
     assert {step.name for step in plan.steps if step.method == "DELETE"} == ALL - set(kept)
-    assert [one["name"] for one in kong.held["routes"] if one["service"]] == ["mine"] * (kind == "routes")
+    assert [item["name"] for item in kong.held["routes"] if item["service"]] == ["mine"] * (kind == "routes")
     assert kong.bring({}).steps == []
-    kong.held[kind] = [one for one in kong.held[kind] if one["id"] != "foreign"]
+    kong.held[kind] = [item for item in kong.held[kind] if item["id"] != "foreign"]
     kong.bring({})
     assert not any(kong.held.values())

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Which days of lines go."""
+"""Log retention: which daily indices are deleted."""
 
 from __future__ import annotations
 
@@ -16,9 +16,9 @@ TODAY = date(2026, 12, 22)
 
 
 @pytest.mark.parametrize(
-    ("name", "goes"),
+    ("name", "is_expired"),
     [
-        ("holdfast-logs-short-2026.12.15", False),  # its last line is seven days old tonight
+        ("holdfast-logs-short-2026.12.15", False),  # its last record is seven days old tonight
         ("holdfast-logs-short-2026.12.14", True),
         ("holdfast-logs-long-2026.12.14", False),
         ("holdfast-logs-long-2026.11.21", True),
@@ -35,8 +35,8 @@ TODAY = date(2026, 12, 22)
         ("holdfast-traces-jaeger-service-2026.12.19", False),
     ],
 )
-def test_a_day_goes_when_its_tier_is_not_kept_any_longer(name, goes):
-    assert [index.name for index in expired(parse([{"index": name}]), KEEP, TODAY)] == ([name] if goes else [])
+def test_daily_index_expires_after_the_retention_of_its_tier(name, is_expired):
+    assert [index.name for index in expired(parse([{"index": name}]), KEEP, TODAY)] == ([name] if is_expired else [])
 
 
 @pytest.mark.parametrize(
@@ -49,7 +49,7 @@ def test_a_day_goes_when_its_tier_is_not_kept_any_longer(name, goes):
         (0, ["long-2026.12.19", "short-2026.12.21"]),
     ],
 )
-def test_the_size_limit_takes_the_oldest_days_but_no_audit_or_current_ones(max_size, deleted):
+def test_size_limit_deletes_oldest_indices_except_audit_and_current(max_size, deleted):
     names = ["short-2026.12.21", "long-2026.12.22", "audit-2026.01.01", "long-2026.12.19", "long-2027.01.01"]
     rows = [{"index": f"holdfast-logs-{name}", "rep": "1", "pri.store.size": "100"} for name in names]
     rows.append({"index": "holdfast-logs-long-2026.12.01", "rep": "1", "pri.store.size": None})

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Searches in the words of Loki, and its answers as people read them."""
+"""Translation of log searches to LogQL, and formatting of Loki's responses."""
 
 from __future__ import annotations
 
@@ -9,11 +9,11 @@ import pytest
 
 from ansible_collections.holdfast.platform.plugins.module_utils._logs.loki import query, read, start
 
-NOTHING = dict.fromkeys(("service", "host", "zone", "level", "request", "text"), "")
+NO_FILTERS = dict.fromkeys(("service", "host", "zone", "level", "request", "text"), "")
 
 
 @pytest.mark.parametrize(
-    ("given", "wanted"),
+    ("filters", "expected"),
     [
         ({}, '{host=~".+"}'),
         ({"service": "redis", "level": "error"}, '{service="redis", level=~"error|fatal"}'),
@@ -21,16 +21,16 @@ NOTHING = dict.fromkeys(("service", "host", "zone", "level", "request", "text"),
         ({"request": 'x" or "'}, r'{host=~".+"} | request_id="x\" or \"" or trace_id="x\" or \""'),
     ],
 )
-def test_users_text_stays_text(given, wanted):
-    assert query({**NOTHING, **given}) == wanted
+def test_logql_query_is_built_with_user_input_escaped(filters, expected):
+    assert query({**NO_FILTERS, **filters}) == expected
 
 
-@pytest.mark.parametrize(("since", "wanted"), [("90m", 4600), ("1970-01-01T00:00:05Z", 5)])
-def test_a_beginning_is_in_nanoseconds(since, wanted):
-    assert start(since, 10000.0) == wanted * 10**9
+@pytest.mark.parametrize(("since", "expected"), [("90m", 4600), ("1970-01-01T00:00:05Z", 5)])
+def test_start_time_is_converted_to_nanoseconds(since, expected):
+    assert start(since, 10000.0) == expected * 10**9
 
 
-def test_the_newest_lines_come_last():
+def test_newest_records_are_returned_in_chronological_order():
     labels = {"host": "data-a1", "service": "redis", "level": "warn", "zone": "a"}
     streams = [
         {"stream": labels, "values": [["3000000000", "third"], ["1000000000", "first"]]},

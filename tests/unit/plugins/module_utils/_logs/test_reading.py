@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Which lines are wanted, and how they look."""
+"""Log and trace search queries, and the formatting of their results."""
 
 from __future__ import annotations
 
@@ -17,11 +17,11 @@ from ansible_collections.holdfast.platform.plugins.module_utils._logs.reading im
     told,
 )
 
-NOTHING = dict.fromkeys(("service", "host", "zone", "level", "request", "text"), "")
+NO_FILTERS = dict.fromkeys(("service", "host", "zone", "level", "request", "text"), "")
 
 
 @pytest.mark.parametrize("name", ["error", "ERROR", "err"])
-def test_worse_levels_come_too(name):
+def test_level_filter_includes_more_severe_levels(name):
     assert above(name) == ["error", "fatal"]
 
 
@@ -31,7 +31,7 @@ def test_an_unknown_level_is_refused():
 
 
 @pytest.mark.parametrize(
-    ("since", "wanted"),
+    ("since", "expected"),
     [
         ("90m", "now-90m"),
         ("2026-12-20 14:00", "2026-12-20T14:00:00+00:00"),
@@ -39,26 +39,26 @@ def test_an_unknown_level_is_refused():
         ("2026-12-20 14:00:00+01:00", "2026-12-20T14:00:00+01:00"),
     ],
 )
-def test_a_beginning_is_a_duration_or_a_time(since, wanted):
-    assert moment(since) == wanted
+def test_since_accepts_a_duration_or_a_timestamp(since, expected):
+    assert moment(since) == expected
 
 
 @pytest.mark.parametrize("since", ["yesterday", "0h", "-1h", "1h ago"])
-def test_another_beginning_is_refused(since):
+def test_invalid_since_value_is_rejected(since):
     with pytest.raises(Failed, match="neither a duration such as 90m nor a time"):
         moment(since)
 
 
-def test_only_what_is_named_narrows_the_search():
-    found = query({**NOTHING, "since": "1h", "last": 5, "service": "redis", "level": "fatal"})
-    assert found["query"]["bool"]["filter"] == [
+def test_only_non_empty_filters_narrow_the_search():
+    search = query({**NO_FILTERS, "since": "1h", "last": 5, "service": "redis", "level": "fatal"})
+    assert search["query"]["bool"]["filter"] == [
         {"range": {"@timestamp": {"gte": "now-1h"}}},
         {"term": {"service": "redis"}},
         {"terms": {"level": ["fatal"]}},
     ]
 
 
-def test_a_line_shows_what_its_program_wrote_and_no_control_characters():
+def test_log_line_shows_application_fields_without_control_characters():
     line = {
         "@timestamp": "2026-12-20T14:00:00.123456789Z",
         "host": "data-a1",
@@ -71,22 +71,22 @@ def test_a_line_shows_what_its_program_wrote_and_no_control_characters():
     assert shown(line) == "2026-12-20 14:00:00.123 data-a1 nginx info  GET / [31m forged status=200"
 
 
-def test_a_request_is_found_as_people_write_its_id():
-    found = spans({"request": "4BF92F35-77b3-4da6-a3ce-929d0e0e4736", "since": "1h", "last": 5})
-    assert {"term": {"traceID": "4bf92f3577b34da6a3ce929d0e0e4736"}} in found["query"]["bool"]["filter"]
+def test_request_id_is_normalized_to_a_trace_id():
+    search = spans({"request": "4BF92F35-77b3-4da6-a3ce-929d0e0e4736", "since": "1h", "last": 5})
+    assert {"term": {"traceID": "4bf92f3577b34da6a3ce929d0e0e4736"}} in search["query"]["bool"]["filter"]
 
 
 @pytest.mark.parametrize(
-    ("failed", "level"), [([{"key": "error", "type": "bool", "value": True}], "error"), (None, "info ")]
+    ("tags", "level"), [([{"key": "error", "type": "bool", "value": True}], "error"), (None, "info ")]
 )
-def test_a_span_is_told_as_a_line(failed, level):
+def test_span_is_formatted_as_a_log_line(tags, level):
     span = {
         "spanID": "0102030405060708",
         "operationName": "GET /orders",
         "startTime": 1766325600123456,
         "duration": 1500,
-        "tags": failed,
+        "tags": tags,
         "process": {"serviceName": "shop", "tags": [{"key": "host", "type": "string", "value": "app-c1"}]},
     }
-    wanted = f"2025-12-21 14:00:00.123 app-c1 shop {level} GET /orders took 1.5 ms span_id=0102030405060708"
-    assert shown(told(span)) == wanted
+    expected = f"2025-12-21 14:00:00.123 app-c1 shop {level} GET /orders took 1.5 ms span_id=0102030405060708"
+    assert shown(told(span)) == expected

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Removing a member of Loki, against servers that answer like the ring page of Loki 3.7."""
+"""Removing a Loki member, tested against fake servers that imitate the ring page of Loki 3.7."""
 
 from __future__ import annotations
 
@@ -23,24 +23,24 @@ def page(**states):
 
 @pytest.fixture
 def cluster(serve, certificate):
-    """Make the ring of members a and c, and a function that lists the POST requests. c leaves once it is asked to."""
+    """Build a ring of members a and c, and a function that lists the POST requests. c leaves on request."""
 
     def make(state, *, running, other="ACTIVE", leaves=True, name="c"):
-        stays = serve({"/ring": page(a=other, c=state)})
-        goes = serve({"/ring": page() if running else (0, b""), "/ingester/shutdown": (0, b"")})  # the answer is lost
+        staying = serve({"/ring": page(a=other, c=state)})
+        leaving = serve({"/ring": page() if running else (0, b""), "/ingester/shutdown": (0, b"")})  # response is lost
         now = [0]
 
         def posted():
-            return [path for server in (stays, goes) for method, path, *_ in server.asked if method == "POST"]
+            return [path for server in (staying, leaving) for method, path, *_ in server.asked if method == "POST"]
 
         def sleep(_):
             now[0] += 50
             if leaves and posted():
-                stays.answers["/ring"] = page(a=other)
+                staying.answers["/ring"] = page(a=other)
 
         access = dict.fromkeys(("ca", "certificate", "key"), str(certificate))
-        given = {"members": {"a": stays.url, "c": goes.url}, "name": name, **access}
-        return Ring(given, Clock(lambda: now[0], sleep)), posted
+        params = {"members": {"a": staying.url, "c": leaving.url}, "name": name, **access}
+        return Ring(params, Clock(lambda: now[0], sleep)), posted
 
     return make
 
@@ -74,11 +74,11 @@ def test_an_unsafe_or_unfinished_removal_fails(cluster, situation, message, requ
     assert posted() == requests
 
 
-def test_the_only_member_stays():
+def test_removing_the_only_member_is_refused():
     with pytest.raises(Failed, match="it is the only member"):
         Ring({"members": {"a": "https://127.0.0.1:1"}, "name": "a"})
 
 
-def test_a_dead_entry_is_a_problem(cluster):
+def test_unhealthy_ring_entry_is_reported(cluster):
     ring, _ = cluster("UNHEALTHY", running=False)
     assert [problem.partition(".")[0] for problem in ring.problems()] == ["c is UNHEALTHY in the ring"]

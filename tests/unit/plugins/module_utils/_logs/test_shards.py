@@ -10,12 +10,12 @@ import pytest
 from ansible_collections.holdfast.platform.plugins.module_utils._logs.shards import capacity, needed
 
 
-def test_each_day_of_each_tier_has_a_shard_for_each_replica():
+def test_needed_shards_count_every_day_tier_and_replica():
     assert needed({"short": 7, "long": 30, "audit": 365, "traces": 7}, 1) == 842
 
 
 @pytest.mark.parametrize(
     ("nodes", "zones", "limit"), [(1, 1, 1000), (3, 1, 3000), (3, 3, 2000), (4, 3, 2000), (1, 3, 1000)]
 )
-def test_the_limit_is_that_without_the_largest_zone(nodes, zones, limit):
+def test_shard_limit_assumes_the_loss_of_the_largest_zone(nodes, zones, limit):
     assert capacity(1000, nodes, zones) == limit

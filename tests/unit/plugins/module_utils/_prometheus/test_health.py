@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What a Prometheus says of its targets, rules and alerts, in words for people."""
+"""Problem messages derived from Prometheus targets, rules and alerts."""
 
 from __future__ import annotations
 
@@ -31,16 +31,18 @@ def target(job: str, health: str = "up", error: str = "", **labels: str) -> dict
         ({}, [target("own", "down", "EOF")], ["own on 10.0.0.1:1 gives no metrics: EOF"]),
     ],
 )
-def test_targets(wanted: dict[str, list[str]], active: list[dict[str, Any]], problems: list[str]) -> None:
+def test_missing_or_failing_scrape_targets_are_reported(
+    wanted: dict[str, list[str]], active: list[dict[str, Any]], problems: list[str]
+) -> None:
     assert prometheus.targets(wanted, active) == problems
 
 
-def test_rules() -> None:
-    said = [{"name": "A", "health": "ok"}, {"name": "B", "health": "err", "lastError": "many-to-many"}]
-    assert prometheus.rules([{"rules": said}]) == ["the rule B can't be evaluated: many-to-many"]
+def test_rule_evaluation_errors_are_reported() -> None:
+    rules = [{"name": "A", "health": "ok"}, {"name": "B", "health": "err", "lastError": "many-to-many"}]
+    assert prometheus.rules([{"rules": rules}]) == ["the rule B can't be evaluated: many-to-many"]
 
 
-def test_arrived() -> None:
+def test_missing_watchdog_alert_is_reported() -> None:
     assert prometheus.arrived("https://a", [{"labels": {"alertname": "Watchdog"}}]) == []
     [problem] = prometheus.arrived("https://a", [{"labels": {"alertname": "HostDown"}}])
     assert problem.startswith("https://a does not have the alert Watchdog")

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Which silences are there, and how long they last."""
+"""Alertmanager silences: matching and duration."""
 
 from __future__ import annotations
 
@@ -21,18 +21,18 @@ def silence(state: str = "active", *, regex: bool = False, **labels: str) -> dic
 
 
 @pytest.mark.parametrize(("text", "span"), [("30m", {"minutes": 30}), ("2h", {"hours": 2}), ("1d", {"days": 1})])
-def test_how_long(text: str, span: dict[str, int]) -> None:
+def test_duration_sets_the_end_of_a_silence(text: str, span: dict[str, int]) -> None:
     assert silences.end(text, NOW) == NOW + timedelta(**span)
 
 
 @pytest.mark.parametrize("text", ["", "2", "h", "0h", "2 h", "2hours", "-1h"])
-def test_no_span_of_time(text: str) -> None:
+def test_invalid_duration_is_rejected(text: str) -> None:
     with pytest.raises(ValueError, match="write a number and one of m, h, d"):
         silences.end(text, NOW)
 
 
 @pytest.mark.parametrize(
-    ("there", "found"),
+    ("existing", "matches"),
     [
         (silence(host="a"), True),
         (silence("pending", host="a"), True),
@@ -42,23 +42,23 @@ def test_no_span_of_time(text: str) -> None:
         (silence(host="a", service="redis"), False),
     ],
 )
-def test_the_same_alerts(there: dict[str, Any], found: bool) -> None:
-    assert bool(silences.same([there], {"host": ["a"]})) == found
+def test_only_unexpired_silences_with_identical_matchers_match(existing: dict[str, Any], matches: bool) -> None:
+    assert bool(silences.same([existing], {"host": ["a"]})) == matches
 
 
 @pytest.mark.parametrize("hosts", [["a"], ["a-1", "b.2"]])
-def test_a_new_one_is_the_same(hosts: list[str]) -> None:
+def test_new_silence_matches_its_labels_and_records_author_and_comment(hosts: list[str]) -> None:
     new = silences.new({"host": hosts}, NOW + timedelta(hours=2), "alice", "new disks")
     assert silences.same([{**new, "status": {"state": "active"}}], {"host": hosts})
     assert not silences.same([{**new, "status": {"state": "active"}}], {"host": [*hosts, "c"]})
     assert (new["createdBy"], new["comment"]) == ("alice", "new disks")
 
 
-def test_any_of_several_values() -> None:
+def test_several_label_values_become_an_escaped_regex_matcher() -> None:
     (matcher,) = silences.matchers({"host": ["a-1", "b.2"]})
     assert matcher == {"name": "host", "value": r"a\-1|b\.2", "isRegex": True, "isEqual": True}
 
 
-def test_how_long_one_lasts() -> None:
+def test_silence_lasts_until_its_end_time_and_no_longer() -> None:
     assert silences.lasts(silence(host="a"), NOW + timedelta(hours=2))
     assert not silences.lasts(silence(host="a"), NOW + timedelta(hours=2, seconds=1))

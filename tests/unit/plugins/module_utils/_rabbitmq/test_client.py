@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Who may stop, who may join, and what is wrong with a RabbitMQ cluster."""
+"""RabbitMQ cluster checks: which member may stop, which host may join, and cluster health."""
 
 from __future__ import annotations
 
@@ -18,12 +18,12 @@ from ansible_collections.holdfast.platform.plugins.module_utils._rabbitmq.guard 
 from tests.unit.plugins.conftest import Serve
 
 NODES = {name: f"rabbit@{name}.x" for name in ("a", "b", "c")}
-WHOLE = View(dict.fromkeys(NODES.values(), True))
-WITHOUT_C = View({**WHOLE.nodes, "rabbit@c.x": False})
+ALL_RUNNING = View(dict.fromkeys(NODES.values(), True))
+WITHOUT_C = View({**ALL_RUNNING.nodes, "rabbit@c.x": False})
 
 
 def state(needed: dict[str, str] | None = None, alarms: tuple[str, ...] = (), **views: View | str) -> State:
-    return State(NODES, {**dict.fromkeys(NODES, WHOLE), **views}, needed or {}, alarms)
+    return State(NODES, {**dict.fromkeys(NODES, ALL_RUNNING), **views}, needed or {}, alarms)
 
 
 @pytest.mark.parametrize(
@@ -37,45 +37,47 @@ def state(needed: dict[str, str] | None = None, alarms: tuple[str, ...] = (), **
             state(alarms=("memory",)),
             ["memory (free memory or disk space there, or correct rabbitmq_memory or rabbitmq_disk_free)"],
         ),
-        (state(b=View(WHOLE.nodes, ["rabbit@c.x"])), ["b has lost touch with rabbit@c.x"]),
+        (state(b=View(ALL_RUNNING.nodes, ["rabbit@c.x"])), ["b has lost touch with rabbit@c.x"]),
         (State({"a": "rabbit@a.x"}, {"a": View({"rabbit@a.x": True})}), []),
     ],
 )
-def test_a_member_stops_when_the_others_can_do_without(state: State, reasons: list[str]) -> None:
+def test_guard_lists_reasons_against_stopping_a_member(state: State, reasons: list[str]) -> None:
     assert state.reasons("a") == reasons
 
 
-def test_who_is_down_may_always_be_started_anew() -> None:
+def test_member_that_is_down_may_always_be_restarted() -> None:
     down = state(c="refused", a=WITHOUT_C, b=WITHOUT_C)
     assert down.down("c")
     assert down.reasons("c") == []
     assert not state(c="the interface is off").down("c")
 
 
-def test_a_member_is_back_when_its_replicas_follow() -> None:
+def test_member_has_recovered_once_its_replicas_are_in_sync() -> None:
     before = state(needed={"b": "queue y has one replica"})
     assert state(needed={"b": "queue y has one replica"}).missing("a", before) == []
-    late = state(needed={"b": "queue x has no majority"})
-    assert late.missing("a", before) == ["replicas of a don't follow yet: queue x has no majority"]
+    lagging = state(needed={"b": "queue x has no majority"})
+    assert lagging.missing("a", before) == ["replicas of a don't follow yet: queue x has no majority"]
 
 
-HERE = member.Host("rabbit@c.x", has_data=False)
-FULL = member.Host("rabbit@c.x", has_data=True)
+EMPTY_HOST = member.Host("rabbit@c.x", has_data=False)
+HOST_WITH_DATA = member.Host("rabbit@c.x", has_data=True)
 
 
 @pytest.mark.parametrize(
     ("host", "others", "expected"),
     [
-        (HERE, {}, member.Standing(member.UNFORMED)),
-        (FULL, {}, member.Standing(member.MEMBER)),
+        (EMPTY_HOST, {}, member.Standing(member.UNFORMED)),
+        (HOST_WITH_DATA, {}, member.Standing(member.MEMBER)),
         (member.Host("rabbit@c.x", has_data=True, unfinished=True), {}, member.Standing(member.FOUNDING)),
-        (FULL, {"a": WHOLE}, member.Standing(member.MEMBER)),
-        (HERE, {"a": View({"rabbit@a.x": True})}, member.Standing(member.JOINABLE)),
-        (HERE, {"a": WHOLE}, member.Standing(member.JOINABLE, forgotten=True)),
-        (FULL, {"a": View({"rabbit@a.x": True})}, member.Standing(member.JOINABLE, aside=True)),
+        (HOST_WITH_DATA, {"a": ALL_RUNNING}, member.Standing(member.MEMBER)),
+        (EMPTY_HOST, {"a": View({"rabbit@a.x": True})}, member.Standing(member.JOINABLE)),
+        (EMPTY_HOST, {"a": ALL_RUNNING}, member.Standing(member.JOINABLE, forgotten=True)),
+        (HOST_WITH_DATA, {"a": View({"rabbit@a.x": True})}, member.Standing(member.JOINABLE, aside=True)),
     ],
 )
-def test_where_a_host_stands(host: member.Host, others: dict[str, Any], expected: member.Standing) -> None:
+def test_membership_state_follows_from_local_data_and_peer_views(
+    host: member.Host, others: dict[str, Any], expected: member.Standing
+) -> None:
     assert member.standing(host, "c", {"a": "down", "b": "down", "c": "down", **others}) == expected
 
 
@@ -87,11 +89,13 @@ def test_where_a_host_stands(host: member.Host, others: dict[str, Any], expected
             {"a": View({"rabbit@a.x": True})},
             "a cluster of its own",
         ),
-        (HERE, {"a": View({"rabbit@a.x": True}), "b": View({"rabbit@b.x": True})}, "are not one cluster"),
+        (EMPTY_HOST, {"a": View({"rabbit@a.x": True}), "b": View({"rabbit@b.x": True})}, "are not one cluster"),
         (member.Host("rabbit@c.x", has_data=False, others=("rabbit@old.x",)), {}, "holdfast remove old.x"),
     ],
 )
-def test_a_person_decides(host: member.Host, others: dict[str, Any], reason: str) -> None:
+def test_conflicting_membership_fails_for_an_operator_to_resolve(
+    host: member.Host, others: dict[str, Any], reason: str
+) -> None:
     with pytest.raises(Failed, match=reason):
         member.standing(host, "c", others)
 
@@ -107,22 +111,22 @@ def test_a_person_decides(host: member.Host, others: dict[str, Any], reason: str
         ("a - c", "a", "c"),
     ],
 )
-def test_members_that_a_run_left_alone(clusters: str, holding: str, expected: str) -> None:
-    """clusters: the nodes that a, b and c see each; holding: members with something in them."""
+def test_empty_unjoined_members_of_an_interrupted_run_are_detected(clusters: str, holding: str, expected: str) -> None:
+    """clusters: the nodes that each of a, b and c sees. holding: the members that are not empty."""
 
-    class Asked:
+    class FakeClient:
         def ask(self, name: str, path: str) -> list[dict[str, str]]:
-            full = name in holding.split()
-            return [{"name": "/"}, *([{"name": "app"}] if full else [])] if "vhosts" in path else []
+            has_vhost = name in holding.split()
+            return [{"name": "/"}, *([{"name": "app"}] if has_vhost else [])] if "vhosts" in path else []
 
     views = {
         name: "down" if nodes == "-" else View(dict.fromkeys(nodes, True))
         for name, nodes in zip("abc", clusters.split(), strict=True)
     }
-    assert member.beginners(Asked(), views) == set(expected.split())
+    assert member.beginners(FakeClient(), views) == set(expected.split())
 
 
-def test_what_a_host_has(tmp_path: Path) -> None:
+def test_data_directory_reveals_own_data_and_other_node_names(tmp_path: Path) -> None:
     for name in ("rabbit@c.x/quorum", "rabbit@old.x/quorum", "rabbit@c.x-plugins-expand/a", "rabbit@c.x.aside-1/a"):
         (tmp_path / name).mkdir(parents=True)
     (tmp_path / "rabbit@empty.x").mkdir()
@@ -130,17 +134,17 @@ def test_what_a_host_has(tmp_path: Path) -> None:
     assert found == member.Host("rabbit@c.x", has_data=True, others=("rabbit@old.x",))
 
 
-def test_all_that_is_wrong_is_told() -> None:
-    views: dict[str, View | str] = {"a": View({**WITHOUT_C.nodes, "rabbit@d.x": True}), "b": WHOLE}
+def test_health_check_reports_member_and_replication_problems() -> None:
+    views: dict[str, View | str] = {"a": View({**WITHOUT_C.nodes, "rabbit@d.x": True}), "b": ALL_RUNNING}
     assert health.judge(NODES, {**views, "c": "refused"}) == [
         "c gives no answer: refused",
         "rabbit@d.x is a member, and nobody declared it; one that is gone for good is taken out by `holdfast remove`",
     ]
     queue = {"vhost": "v", "name": "q", "type": "quorum", "members": ["a", "b", "c"], "online": ["a", "b", "c"]}
     assert health.replication([queue], 3) == []
-    short = {**queue, "members": ["a"]}
-    assert health.replication([short], 3) == ["quorum queue v/q has 1 of 3 replicas"]
-    assert health.replication([short] * 7, 3)[5:] == ["2 more queues are degraded"]
+    under_replicated = {**queue, "members": ["a"]}
+    assert health.replication([under_replicated], 3) == ["quorum queue v/q has 1 of 3 replicas"]
+    assert health.replication([under_replicated] * 7, 3)[5:] == ["2 more queues are degraded"]
     stuck = {**queue, "type": "stream", "online": ["a"]}
     assert health.replication([stuck], 3)[0] == "stream queue v/q is not replicated to b, c"
 
@@ -152,13 +156,13 @@ def test_the_guard_waits_for_the_stream_coordinator_after_a_join() -> None:
     assert not isinstance(reason, Passing)
 
 
-def test_an_objection_does_not_name_the_member_that_was_asked(serve: Serve, certificate: Path) -> None:
+def test_alarm_message_does_not_name_the_queried_member(serve: Serve, certificate: Path) -> None:
     alarm = (503, b'{"alarms": [{"resource": "disk space", "node": "rabbit@b.x"}]}')
     client = Client({"a": serve({"/api/health/checks/alarms": alarm}).url}, str(certificate), "holdfast", "x")
     assert client.objection("a", "alarms") == "alarms are up: disk space of rabbit@b.x"
 
 
-def test_members_are_asked_for_their_versions_when_health_is_judged(serve: Serve, certificate: Path) -> None:
+def test_versions_are_queried_by_the_health_check_and_not_for_views(serve: Serve, certificate: Path) -> None:
     nodes = (200, b'[{"name": "rabbit@a.x", "running": true}]')
     servers = {
         name: serve({"/api/nodes": nodes, "/api/overview": (200, b'{"rabbitmq_version": "%s"}' % version)})

@@ -38,13 +38,13 @@ def test_an_export_is_read_without_reserved_and_transient_objects() -> None:
     assert passwords == {"shop": model.Hash("abcd", "sha512"), "plain": "secret"}
 
 
-def test_the_export_of_one_virtual_host_is_read_if_it_names_it() -> None:
+def test_single_vhost_export_is_read_if_it_names_the_vhost() -> None:
     objects, _ = export.declared(files({"original_vhost_name": "shop", "queues": [{"name": "q"}]}))
     assert list(objects) == [("queues", "shop", "q"), ("vhosts", "shop")]
 
 
 @pytest.mark.parametrize(
-    ("given", "problem"),
+    ("overrides", "problem"),
     [
         ({"vhosts": {"holdfast": {}}}, "rabbitmq_vhosts.holdfast: this name is reserved"),
         ({"users": {"holdfast_b": {}}}, "rabbitmq_users.holdfast_b: this name is reserved"),
@@ -62,8 +62,8 @@ def test_the_export_of_one_virtual_host_is_read_if_it_names_it() -> None:
         ),
     ],
 )
-def test_bad_input_is_named(given: dict[str, Any], problem: str) -> None:
-    inputs = {"vhosts": {}, "users": {}, "definitions": [], "plugins": []} | given
+def test_invalid_input_error_names_the_variable_or_file(overrides: dict[str, Any], problem: str) -> None:
+    inputs = {"vhosts": {}, "users": {}, "definitions": [], "plugins": []} | overrides
     assert rabbitmq_problem(**inputs).startswith(problem)
 
 
@@ -72,6 +72,6 @@ def test_settings_are_quoted_where_needed() -> None:
 
 
 @pytest.mark.parametrize("settings", [{"a": "1\nb = 2"}, {"a": [1]}, {"a": None}, {"a": "it's #1"}, {"a = 1\nb": 2}])
-def test_settings_that_the_file_cannot_hold_are_refused(settings: dict[str, Any]) -> None:
+def test_settings_that_rabbitmq_conf_cannot_express_are_rejected(settings: dict[str, Any]) -> None:
     with pytest.raises(AnsibleFilterError, match=r"rabbitmq_settings\.a"):
         rabbitmq_conf(settings)

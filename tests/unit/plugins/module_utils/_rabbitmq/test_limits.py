@@ -47,7 +47,7 @@ def test_only_queues_that_are_known_to_be_unused_may_be_deleted(usages: list[Usa
     assert held.at_risk(usages) == reason
 
 
-def test_a_stream_with_too_few_replicas_gets_one() -> None:
+def test_under_replicated_stream_is_selected_for_a_new_replica() -> None:
     members = {"short": "ab", "here": "ac", "full": "abd"}
     queues = [{"vhost": "v", "name": name, "type": "stream", "members": list(on)} for name, on in members.items()]
     queues.append({"vhost": "v", "name": "quorum", "type": "quorum", "members": ["a"]})

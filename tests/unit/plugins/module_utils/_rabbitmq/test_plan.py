@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What the inventory says of a RabbitMQ cluster, held against what a live one has."""
+"""Planning from the inventory and the live definitions of a RabbitMQ cluster."""
 
 from __future__ import annotations
 
@@ -38,7 +38,7 @@ def wanted(vhosts: dict[str, Any] = VHOSTS, users: list[dict[str, Any]] = USERS)
 
 
 def applied(objects: model.Objects, plan: rules.Plan, before: dict[str, Any]) -> dict[str, Any]:
-    """What a cluster says after it has got what the plan writes, with its own additions."""
+    """Return a cluster's definitions after the plan's writes, including the cluster's own additions."""
     after = copy.deepcopy(before)
     for section, entries in plan.writes.items():
         keys = {model.identity(section, entry) for entry in entries}
@@ -48,7 +48,7 @@ def applied(objects: model.Objects, plan: rules.Plan, before: dict[str, Any]) ->
     return after
 
 
-def settled(vhosts: dict[str, Any] = VHOSTS, users: list[dict[str, Any]] = USERS) -> dict[str, Any]:
+def converged(vhosts: dict[str, Any] = VHOSTS, users: list[dict[str, Any]] = USERS) -> dict[str, Any]:
     objects = wanted(vhosts, users)
     return applied(objects, rules.plan(objects, passwords(users), {}), {})
 
@@ -57,46 +57,46 @@ def passwords(users: list[dict[str, Any]] = USERS) -> dict[str, str | None]:
     return {user["name"]: user.get("password") for user in users}
 
 
-def test_what_was_applied_is_what_is_wanted() -> None:
-    plan = rules.plan(wanted(), passwords(), settled())
+def test_plan_is_empty_after_it_was_applied() -> None:
+    plan = rules.plan(wanted(), passwords(), converged())
     assert (plan.writes, plan.goes, plan.obstacles, plan.words) == ({}, [], [], [])
-    assert plan.ledger == rules.declared(settled())
+    assert plan.ledger == rules.declared(converged())
 
 
-def test_a_password_is_kept_as_the_manual_says_and_its_hash_stays() -> None:
-    said = next(user for user in settled()["users"] if user["name"] == "shop")
-    raw = base64.b64decode(said["password_hash"])
+def test_password_hash_has_the_documented_format_and_is_reused() -> None:
+    live_user = next(user for user in converged()["users"] if user["name"] == "shop")
+    raw = base64.b64decode(live_user["password_hash"])
     assert raw[4:] == hashlib.sha256(raw[:4] + b"one").digest()
-    assert rules.kept("one", said) == said["password_hash"]
-    assert rules.kept("two", said) != said["password_hash"]
-    assert rules.kept(None, said) == ""
+    assert rules.kept("one", live_user) == live_user["password_hash"]
+    assert rules.kept("two", live_user) != live_user["password_hash"]
+    assert rules.kept(None, live_user) == ""
 
 
-def test_another_password_is_written_and_never_told() -> None:
+def test_changed_password_is_written_but_not_reported() -> None:
     users = [{**USERS[0], "password": "two"}]
-    plan = rules.plan(wanted(users=users), passwords(users), settled())
+    plan = rules.plan(wanted(users=users), passwords(users), converged())
     assert list(plan.writes) == ["users"]
     assert plan.words == ["user shop: another password"]
 
 
-def test_a_difference_has_no_login_of_another_broker() -> None:
+def test_diff_masks_the_credentials_of_another_broker() -> None:
     plan = rules.plan(wanted(), passwords(), {})
     assert any("amqps://***@there" in line for line in plan.after)
     assert not any("geheim" in line for line in [*plan.after, *plan.words])
 
 
-def test_a_queue_of_another_kind_stands_in_the_way() -> None:
+def test_existing_queue_of_another_type_blocks_the_declared_queue() -> None:
     vhosts = copy.deepcopy(VHOSTS)
     vhosts["shop"]["queues"]["orders"] = {"type": "classic"}
-    plan = rules.plan(wanted(vhosts), passwords(), settled())
+    plan = rules.plan(wanted(vhosts), passwords(), converged())
     assert [line.split(" is there")[0] for line in plan.obstacles] == ["queue shop/orders"]
     assert "queues" not in plan.writes
 
 
-def test_only_what_was_declared_and_nobody_has_changed_goes() -> None:
-    live = settled()
+def test_only_previously_declared_unmodified_objects_are_deleted() -> None:
+    live = converged()
     live["policies"].append({"vhost": "shop", "name": "by-hand", "pattern": ".*", "definition": {"max-length": 1}})
-    live["exchanges"][0]["type"] = "fanout"  # deleted by hand, and made anew
+    live["exchanges"][0]["type"] = "fanout"  # deleted and recreated manually
     plan = rules.plan(wanted({"shop": {}}, []), {}, live)
     assert [model.describe(key) for key in plan.goes] == [
         "operator policy shop/most",
@@ -111,8 +111,8 @@ def test_only_what_was_declared_and_nobody_has_changed_goes() -> None:
     assert plan.left == ["exchange shop/events is declared no more, and stays: somebody has changed it since"]
 
 
-def test_a_virtual_host_goes_as_a_whole() -> None:
-    plan = rules.plan(wanted({}, USERS), passwords(), settled())
+def test_vhost_deletion_covers_its_contents_in_one_step() -> None:
+    plan = rules.plan(wanted({}, USERS), passwords(), converged())
     assert [model.describe(key) for key in plan.goes] == ["vhost shop"]
 
 
@@ -142,31 +142,31 @@ def test_a_newer_ledger_is_refused() -> None:
         ({"a": {"limits": {"max-queues": True}}}, "limits.max-queues: True is no whole number"),
     ],
 )
-def test_what_is_wrong_is_named_with_its_place(vhosts: dict[str, Any], reason: str) -> None:
+def test_invalid_vhost_declaration_error_names_the_path(vhosts: dict[str, Any], reason: str) -> None:
     with pytest.raises(Failed, match=reason):
         model.vhosts(vhosts)
 
 
-def test_truths_lists_and_numbers_may_be_texts() -> None:
-    found = wanted()
-    assert found["exchanges", "shop", "events"]["durable"] is True
-    assert found["parameters", "shop", "vhost-limits", "limits"] == {"value": {"max-queues": 50}}
-    assert found["policies", "shop", "short"]["priority"] == 1
-    assert found["users", "shop"]["tags"] == ["monitoring", "policymaker"]
-    assert found["queues", "shop", "orders"]["arguments"] == {"x-queue-type": "quorum", "x-delivery-limit": 5}
+def test_booleans_lists_and_numbers_may_be_given_as_strings() -> None:
+    parsed = wanted()
+    assert parsed["exchanges", "shop", "events"]["durable"] is True
+    assert parsed["parameters", "shop", "vhost-limits", "limits"] == {"value": {"max-queues": 50}}
+    assert parsed["policies", "shop", "short"]["priority"] == 1
+    assert parsed["users", "shop"]["tags"] == ["monitoring", "policymaker"]
+    assert parsed["queues", "shop", "orders"]["arguments"] == {"x-queue-type": "quorum", "x-delivery-limit": 5}
 
 
-def test_a_virtual_host_has_the_time_to_go() -> None:
-    """RabbitMQ empties it queue by queue, and stops when nobody waits."""
-    waits = {}
+def test_vhost_deletion_has_a_long_timeout_and_follows_its_shovels() -> None:
+    """RabbitMQ empties a virtual host queue by queue, and stops when the client stops waiting."""
+    timeouts = {}
 
-    class Asked:
+    class FakeClient:
         def ask(self, _member: str, path: str, *, method: str, seconds: float, **_: Any) -> None:
-            waits[f"{method} {path}"] = seconds
+            timeouts[f"{method} {path}"] = seconds
 
-    rules.carry_out(Asked(), "a", rules.plan(wanted({}, USERS), passwords(), settled()))
-    assert waits["DELETE /vhosts/shop"] >= 1800
-    assert list(waits)[:2] == ["DELETE /parameters/shovel/shop/move", "DELETE /vhosts/shop"]
+    rules.carry_out(FakeClient(), "a", rules.plan(wanted({}, USERS), passwords(), converged()))
+    assert timeouts["DELETE /vhosts/shop"] >= 1800
+    assert list(timeouts)[:2] == ["DELETE /parameters/shovel/shop/move", "DELETE /vhosts/shop"]
 
 
 METADATA = {"description": "d", "tags": ["t"], "default_queue_type": "stream"}
@@ -192,29 +192,29 @@ def test_a_changed_field_is_named_and_sent_as_metadata() -> None:
 
 def test_a_removed_user_limit_is_deleted() -> None:
     limited = [{**USERS[0], "limits": {"max-channels": 5}}]
-    assert rules.plan(wanted(), passwords(), settled(users=limited)).cleared == [("shop", "max-channels")]
+    assert rules.plan(wanted(), passwords(), converged(users=limited)).cleared == [("shop", "max-channels")]
 
 
-def test_an_object_that_a_declared_one_needs_is_not_removed() -> None:
+def test_removing_a_queue_that_a_declared_binding_needs_is_blocked() -> None:
     vhosts = {"shop": {**VHOSTS["shop"], "queues": {}}}
-    (obstacle,) = rules.plan(wanted(vhosts), passwords(), settled()).obstacles
+    (obstacle,) = rules.plan(wanted(vhosts), passwords(), converged()).obstacles
     assert obstacle.startswith("binding shop: events -> orders (order.#) needs queue shop/orders")
 
 
 def test_only_the_degraded_queues_are_removed_before_a_restart() -> None:
-    before = settled({"shop": {"queues": {"stuck": {}, "renamed": {}}}})
+    before = converged({"shop": {"queues": {"stuck": {}, "renamed": {}}}})
     plan = rules.plan(wanted({"shop": {"queues": {"new": {}}}}), passwords(), before)
     early = rules.removals_of(plan, [("shop", "stuck"), ("shop", "foreign")])
     assert (early.goes, early.writes, early.ledger) == ([("queues", "shop", "stuck")], {}, plan.former)
 
 
-def test_a_restore_overwrites_nothing_and_revives_nothing_that_was_undeclared() -> None:
-    backup = settled()
+def test_restore_skips_existing_and_no_longer_declared_objects() -> None:
+    backup = converged()
     backup["queues"] += [{"vhost": "shop", "name": name} for name in ("by-hand", "amq.gen-1")]
     backup["permissions"].append({"vhost": "shop", "user": "manual"})
     backup["users"].append({"name": "manual", "password_hash": "abcd"})
     raised = {"short": {"pattern": "^orders$", "definition": {"max-length": 10**6}}}
-    chosen = restore.select(backup, settled({"shop": {**VHOSTS["shop"], "policies": raised}}, []))
+    chosen = restore.select(backup, converged({"shop": {**VHOSTS["shop"], "policies": raised}}, []))
     assert list(map(model.describe, chosen.entries)) == ["user manual", "permission shop/manual", "queue shop/by-hand"]
     assert chosen.entries["users", "manual"]["password_hash"] == "abcd"
     assert chosen.entries["queues", "shop", "by-hand"]["arguments"] == {"x-queue-type": "classic"}
@@ -222,8 +222,8 @@ def test_a_restore_overwrites_nothing_and_revives_nothing_that_was_undeclared() 
     assert chosen.skipped == [("permissions", "shop", "shop"), ("users", "shop")]
 
 
-def test_a_restore_recreates_an_undeclared_virtual_host_for_the_queues_of_applications() -> None:
-    backup = settled()
+def test_restore_recreates_an_undeclared_vhost_for_application_queues() -> None:
+    backup = converged()
     assert not restore.select(backup, {}).entries
     backup["queues"].append({"vhost": "shop", "name": "by-hand"})
     assert list(restore.select(backup, {}).entries) == [("vhosts", "shop"), ("queues", "shop", "by-hand")]

@@ -16,7 +16,7 @@ from ansible_collections.holdfast.platform.plugins.module_utils._rabbitmq import
     ("installed", "candidate"),
     [("4.0.5-6", "4.0.5-6+deb13u2"), ("4.0.5-6", "4.2.9-1"), ("3.13.7-1", "4.2.0-1"), ("4.2.9-1", "1:4.3.0-1")],
 )
-def test_a_supported_upgrade_is_due(installed: str, candidate: str) -> None:
+def test_supported_upgrade_is_planned(installed: str, candidate: str) -> None:
     package = upgrade.Package("rabbitmq-server", installed, candidate)
     assert upgrade.decide([package], {"rabbitmq-server": "unit"}, {"unit": 1.0}).units == ["unit"]
 
@@ -35,7 +35,7 @@ def test_an_unsupported_upgrade_is_refused(installed: str, candidate: str, reaso
         upgrade.decide([upgrade.Package("rabbitmq-server", installed, candidate)], {"rabbitmq-server": "unit"}, {})
 
 
-def test_khepri_is_a_choice_until_a_version_needs_it() -> None:
+def test_khepri_is_optional_until_a_version_requires_it() -> None:
     flags = [{"name": name, "stability": "stable", "state": "disabled"} for name in ("khepri_db", "rabbitmq_4.2.0")]
     assert health.off(flags) == ["rabbitmq_4.2.0"]
     assert health.off(flags, khepri=True) == ["khepri_db", "rabbitmq_4.2.0"]

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What speaks against taking a server's data."""
+"""Reasons to refuse adopting the data of an existing Redis server."""
 
 from __future__ import annotations
 
@@ -30,13 +30,13 @@ def test_sizes_are_read_as_redis_reads_them(text: str, size: int) -> None:
         ({"cluster_enabled": "1"}, 0, "one of several shards"),
     ],
 )
-def test_data_that_would_not_be_whole_are_refused(facts: dict[str, str], memory: int, reason: str) -> None:
-    told = adopt.reasons({**FACTS, **facts}, memory)
-    assert len(told) == bool(reason)
-    assert reason in "".join(told)
+def test_adoption_is_refused_when_the_data_would_be_incomplete(facts: dict[str, str], memory: int, reason: str) -> None:
+    reasons = adopt.reasons({**FACTS, **facts}, memory)
+    assert len(reasons) == bool(reason)
+    assert reason in "".join(reasons)
 
 
-def test_a_snapshot_that_is_older_than_the_data_is_none(tmp_path: Path) -> None:
+def test_snapshot_is_stale_when_missing_or_older_than_the_aof(tmp_path: Path) -> None:
     server = adopt.Server.of({"dir": str(tmp_path), "requirepass": "secret"})
     assert "secret" not in repr(server)
     assert adopt.stale(server)

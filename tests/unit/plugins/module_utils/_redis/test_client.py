@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Users and settings of Redis: what a running server is told; the protocol."""
+"""Redis users and settings: the commands sent to a running server, and the RESP protocol."""
 
 from __future__ import annotations
 
@@ -26,58 +26,61 @@ def digest(password: str) -> str:
     return hashlib.sha256(password.encode()).hexdigest()
 
 
-def told(passwords: Sequence[str], flags: Sequence[str] = ("on",), commands: str = "+@all") -> list[Any]:
-    """What ACL GETUSER says."""
-    said = {"flags": list(flags), "passwords": [digest(one) for one in passwords], "commands": commands}
+def getuser_reply(passwords: Sequence[str], flags: Sequence[str] = ("on",), commands: str = "+@all") -> list[Any]:
+    """Return an ACL GETUSER reply."""
+    reported = {"flags": list(flags), "passwords": [digest(secret) for secret in passwords], "commands": commands}
     rest = {"keys": "~app:*", "channels": "&app:*", "selectors": []}
-    return [item for pair in (said | rest).items() for item in pair]
+    return [item for pair in (reported | rest).items() for item in pair]
 
 
 BUFFERS = "normal 0 0 0 slave 268435456 67108864 60 pubsub 33554432 8388608 60"
-SCRATCH = told((), ("off",))
+SCRATCH = getuser_reply((), ("off",))
 
 
 @pytest.mark.parametrize(
-    ("live", "words"),
+    ("live", "messages"),
     [
-        (told(("two", "one")), []),
+        (getuser_reply(("two", "one")), []),
         (None, ["user app: is new"]),
-        (told(("one",)), ["user app: 2 passwords, in place of the 1 that it has"]),
-        (told(("one", "two"), ("off",)), ["user app: is on or off, or needs no password, as it should not"]),
-        (told(("one", "two"), ("on", "nopass")), ["user app: is on or off, or needs no password, as it should not"]),
-        (told(("one", "two"), commands="+@read"), ["user app: other rights"]),
+        (getuser_reply(("one",)), ["user app: 2 passwords, in place of the 1 that it has"]),
+        (getuser_reply(("one", "two"), ("off",)), ["user app: is on or off, or needs no password, as it should not"]),
+        (
+            getuser_reply(("one", "two"), ("on", "nopass")),
+            ["user app: is on or off, or needs no password, as it should not"],
+        ),
+        (getuser_reply(("one", "two"), commands="+@read"), ["user app: other rights"]),
     ],
 )
-def test_a_user_gets_what_it_lacks(live: Any, words: list[str]) -> None:
+def test_missing_or_drifted_user_is_reset_with_acl_setuser(live: Any, messages: list[str]) -> None:
     plan = users.plan([APP], {"app": (live, SCRATCH)}, ["app"])
-    assert list(plan.words) == words
+    assert list(plan.words) == messages
     rules = ["reset", "on", *sorted((f"#{digest('one')}", f"#{digest('two')}"))]
     assert list(plan.commands) == [
-        ("ACL", "SETUSER", "app", *rules, "~app:*", "&app:*", "+@all", "-@dangerous") for _ in words
+        ("ACL", "SETUSER", "app", *rules, "~app:*", "&app:*", "+@all", "-@dangerous") for _ in messages
     ]
 
 
-def test_users_that_nobody_declares_go() -> None:
+def test_undeclared_users_are_deleted() -> None:
     plan = users.plan([], {}, ["left", "holdfast-scratch"])
     assert list(plan.commands) == [("ACL", "DELUSER", "left")]
 
 
-def test_who_has_no_business_at_the_sentinels_is_not_there() -> None:
-    given = [
+def test_users_exist_only_where_they_have_server_or_sentinel_rights() -> None:
+    declared = [
         {"name": "replica", "passwords": ["x"], "commands": ["+psync"], "keys": [], "channels": [], "discovery": []},
         {"name": "app", "passwords": ["x"], "commands": [], "keys": [], "channels": [], "discovery": ["+role"]},
     ]
-    assert [user.name for user in users.of(given)] == [DEFAULT, "replica"]
-    assert users.of(given, sentinel=True) == [User(DEFAULT), User("app", ("x",), ("+role",), (), ("*",))]
+    assert [user.name for user in users.of(declared)] == [DEFAULT, "replica"]
+    assert users.of(declared, sentinel=True) == [User(DEFAULT), User("app", ("x",), ("+role",), (), ("*",))]
 
 
-def test_the_file_of_users_has_no_password() -> None:
+def test_acl_file_holds_hashes_instead_of_passwords() -> None:
     text = users.file([User(DEFAULT), User("a", ("secret",), ("+ping",), ("%R~x", "y"))])
     assert text == f"user default reset off\nuser a reset on #{digest('secret')} %R~x ~y +ping\n"
 
 
 @pytest.mark.parametrize(
-    ("wanted", "live", "words"),
+    ("wanted", "live", "messages"),
     [
         ({"maxmemory": "512mb"}, {"maxmemory": "536870912"}, []),
         ({"maxmemory": "1g"}, {"maxmemory": "536870912"}, ["maxmemory: '536870912' -> '1000000000'"]),
@@ -100,59 +103,70 @@ def test_the_file_of_users_has_no_password() -> None:
         ),
     ],
 )
-def test_settings(wanted: dict[str, Any], live: dict[str, str], words: list[str]) -> None:
-    assert list(state.settings(wanted, live).words) == words
+def test_settings_are_compared_after_normalization(
+    wanted: dict[str, Any], live: dict[str, str], messages: list[str]
+) -> None:
+    assert list(state.settings(wanted, live).words) == messages
 
 
-def test_a_setting_that_there_is_not_is_named() -> None:
+def test_unknown_setting_is_named_in_the_error() -> None:
     with pytest.raises(Failed, match="redis_settings: this Redis has no setting maxmemori"):
         state.settings({"maxmemori": 1}, {"maxmemory": "0"})
 
 
 WATCH = Watch("lab", "a", 2, 5000, 30000, "sentinel", "secret")
 FILE = {"auth-user": "sentinel", "auth-pass": "secret", "sentinel-user": "sentinel", "sentinel-pass": "secret"}
-TOLD = {"quorum": "2", "down-after-milliseconds": "5000", "failover-timeout": "30000", "parallel-syncs": "1"}
+SENTINEL_SETTINGS = {
+    "quorum": "2",
+    "down-after-milliseconds": "5000",
+    "failover-timeout": "30000",
+    "parallel-syncs": "1",
+}
 
 
 @pytest.mark.parametrize(
-    ("said", "file", "commands"),
+    ("reported", "file", "commands"),
     [
-        (TOLD, FILE, []),
-        (TOLD | {"quorum": "1"}, FILE, [("SENTINEL", "SET", "lab", "quorum", "2")]),
-        (TOLD, FILE | {"auth-pass": "old"}, [("SENTINEL", "SET", "lab", "auth-pass", "secret")]),
-        (TOLD, FILE | {"sentinel-pass": "old"}, [("SENTINEL", "CONFIG", "SET", "sentinel-pass", "secret")]),
+        (SENTINEL_SETTINGS, FILE, []),
+        (SENTINEL_SETTINGS | {"quorum": "1"}, FILE, [("SENTINEL", "SET", "lab", "quorum", "2")]),
+        (SENTINEL_SETTINGS, FILE | {"auth-pass": "old"}, [("SENTINEL", "SET", "lab", "auth-pass", "secret")]),
+        (
+            SENTINEL_SETTINGS,
+            FILE | {"sentinel-pass": "old"},
+            [("SENTINEL", "CONFIG", "SET", "sentinel-pass", "secret")],
+        ),
     ],
 )
-def test_a_sentinel_is_told_what_it_lacks(said: Any, file: Any, commands: Any) -> None:
-    plan = state.watching(WATCH, said, file, "10.0.0.1:6379")
+def test_only_drifted_sentinel_settings_are_sent(reported: Any, file: Any, commands: Any) -> None:
+    plan = state.watching(WATCH, reported, file, "10.0.0.1:6379")
     assert list(plan.commands) == commands
     assert "secret" not in str(plan)
 
 
-def test_a_sentinel_that_watches_nobody_begins() -> None:
+def test_new_sentinel_starts_monitoring_and_requires_a_primary() -> None:
     plan = state.watching(WATCH, None, {}, "10.0.0.1:6379")
     assert plan.commands[0] == ("SENTINEL", "MONITOR", "lab", "10.0.0.1", 6379, 2)
     with pytest.raises(Failed, match="no primary it could watch"):
         state.watching(WATCH, None, {}, "")
 
 
-def test_replies_of_all_kinds() -> None:
-    ours, theirs = socket.socketpair()
+def test_resp_replies_are_parsed_and_a_closed_connection_fails() -> None:
+    client_socket, server_socket = socket.socketpair()
     client = Client(Server("h", 1, "/ca"), "me", ["x"])
-    client._stream = ours
-    theirs.sendall(b"+OK\r\n-ERR no\r\n:-3\r\n$-1\r\n$5\r\na\r\nb\x80\r\n*2\r\n$1\r\nx\r\n*0\r\n")
+    client._stream = client_socket
+    server_socket.sendall(b"+OK\r\n-ERR no\r\n:-3\r\n$-1\r\n$5\r\na\r\nb\x80\r\n*2\r\n$1\r\nx\r\n*0\r\n")
     assert client.pipeline([("X", 1)] * 6) == ["OK", Error("ERR no"), -3, None, "a\r\nb\udc80", ["x", []]]
-    assert theirs.recv(18) == b"*2\r\n$1\r\nX\r\n$1\r\n1\r\n"
-    theirs.close()
+    assert server_socket.recv(18) == b"*2\r\n$1\r\nX\r\n$1\r\n1\r\n"
+    server_socket.close()
     with pytest.raises(redis.Unreachable, match="h:1 does not answer"):
         client.call("PING")
 
 
 @pytest.mark.parametrize(("text", "parts"), [("10.0.0.1:6379", ("10.0.0.1", 6379)), ("[::1]:1", ("::1", 1))])
-def test_addresses(text: str, parts: tuple[str, int]) -> None:
+def test_address_is_split_into_host_and_port(text: str, parts: tuple[str, int]) -> None:
     assert redis.split(text) == parts
 
 
-def test_what_is_no_address() -> None:
+def test_address_without_a_port_is_rejected() -> None:
     with pytest.raises(Failed, match="'db1' is no address"):
         redis.split("db1")

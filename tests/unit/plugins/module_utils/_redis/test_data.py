@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""In which form data lie when a server starts that reads one form only."""
+"""Converting the data directory to the one persistence format (RDB or AOF) that the server loads at startup."""
 
 from __future__ import annotations
 
@@ -13,67 +13,70 @@ from ansible_collections.holdfast.platform.plugins.module_utils._redis import da
 
 BASE, MANIFEST = "appendonlydir/appendonly.aof.1.base.rdb", "appendonlydir/appendonly.aof.manifest"
 INCREMENT = "appendonlydir/appendonly.aof.1.incr.aof"
-BEGIN = "file appendonly.aof.1.base.rdb seq 1 type b\n"
-YES, NO = {"appendonly": "YES"}, {"appendonly": "no"}
+INITIAL_MANIFEST = "file appendonly.aof.1.base.rdb seq 1 type b\n"
+AOF_ON, AOF_OFF = {"appendonly": "YES"}, {"appendonly": "no"}
 
 
-def left(name: str) -> str:
-    """Where a file is after it was put aside."""
+def moved_aside(name: str) -> str:
+    """Return the path of a file after it was moved aside."""
     return name.replace("appendonlydir", "appendonlydir.left")
 
 
-def test_the_last_word_of_all_files_counts(tmp_path: Path) -> None:
+def test_last_value_of_a_setting_wins_across_included_files(tmp_path: Path) -> None:
     (tmp_path / "running").write_text('appendonly yes\nsave ""\nsave 60 1\nmaxmemory 1gb\n')
     (tmp_path / "own").write_text(f"# ours\nMaxMemory 2gb\ninclude {tmp_path}/running\n\ndir /data\nappendonly no\n")
-    told = rules.settings(tmp_path / "own")
-    assert told == {"maxmemory": "1gb", "appendonly": "no", "save": "60 1", "dir": "/data"}
-    assert not rules.appends(told)
+    settings = rules.settings(tmp_path / "own")
+    assert settings == {"maxmemory": "1gb", "appendonly": "no", "save": "60 1", "dir": "/data"}
+    assert not rules.appends(settings)
 
 
 @pytest.mark.parametrize(
-    ("there", "told", "after"),
+    ("existing", "settings", "after"),
     [
-        pytest.param((), YES, {}, id="an empty member"),
-        pytest.param((), NO, {}, id="an empty member without the file"),
-        pytest.param(("dump.rdb",), NO, {"dump.rdb": "dump.rdb"}, id="a snapshot is read"),
+        pytest.param((), AOF_ON, {}, id="empty member with AOF"),
+        pytest.param((), AOF_OFF, {}, id="empty member without AOF"),
+        pytest.param(("dump.rdb",), AOF_OFF, {"dump.rdb": "dump.rdb"}, id="RDB is loaded directly"),
         pytest.param(
             ("dump.rdb",),
-            YES,
-            {"dump.rdb": "dump.rdb", BASE: "dump.rdb", MANIFEST: BEGIN},
-            id="a snapshot that would not be read",
-        ),
-        pytest.param(
-            ("dump.rdb", BASE, MANIFEST), YES, {name: name for name in ("dump.rdb", BASE, MANIFEST)}, id="all is well"
+            AOF_ON,
+            {"dump.rdb": "dump.rdb", BASE: "dump.rdb", MANIFEST: INITIAL_MANIFEST},
+            id="RDB becomes the AOF base",
         ),
         pytest.param(
             ("dump.rdb", BASE, MANIFEST),
-            NO,
-            {"dump.rdb": "dump.rdb", left(BASE): BASE, left(MANIFEST): MANIFEST},
-            id="a file that nobody writes any more",
+            AOF_ON,
+            {name: name for name in ("dump.rdb", BASE, MANIFEST)},
+            id="existing AOF is kept",
+        ),
+        pytest.param(
+            ("dump.rdb", BASE, MANIFEST),
+            AOF_OFF,
+            {"dump.rdb": "dump.rdb", moved_aside(BASE): BASE, moved_aside(MANIFEST): MANIFEST},
+            id="unused AOF is moved aside",
         ),
         pytest.param(
             ("dump.rdb", INCREMENT),
-            YES,
-            {"dump.rdb": "dump.rdb", BASE: "dump.rdb", MANIFEST: BEGIN, left(INCREMENT): INCREMENT},
-            id="old writes that the server would add",
+            AOF_ON,
+            {"dump.rdb": "dump.rdb", BASE: "dump.rdb", MANIFEST: INITIAL_MANIFEST, moved_aside(INCREMENT): INCREMENT},
+            id="stale AOF increment is moved aside",
         ),
     ],
 )
-def test_data_lie_as_they_are_read(
-    tmp_path: Path, there: tuple[str, ...], told: dict[str, str], after: dict[str, str]
+def test_data_directory_is_converted_to_the_configured_format(
+    tmp_path: Path, existing: tuple[str, ...], settings: dict[str, str], after: dict[str, str]
 ) -> None:
-    for name in there:
+    for name in existing:
         (tmp_path / name).parent.mkdir(exist_ok=True)
         (tmp_path / name).write_text(name)
     for _ in range(2):
-        rules.lay(tmp_path, told)
-    found = {str(file.relative_to(tmp_path)): file.read_text() for file in tmp_path.rglob("*") if file.is_file()}
-    assert found == after
+        rules.lay(tmp_path, settings)
+    files = {str(file.relative_to(tmp_path)): file.read_text() for file in tmp_path.rglob("*") if file.is_file()}
+    assert files == after
 
 
-def test_nobody_begins_empty_beside_data(tmp_path: Path) -> None:
+def test_disabling_aof_without_a_snapshot_is_refused(tmp_path: Path) -> None:
     (tmp_path / "appendonlydir").mkdir()
     (tmp_path / MANIFEST).touch()
     with pytest.raises(ValueError, match="has an append-only file and no snapshot"):
-        rules.lay(tmp_path, NO)
+        rules.lay(tmp_path, AOF_OFF)
     assert (tmp_path / MANIFEST).exists()

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Shards of Redis: readings of a cluster, what it needs next, and who may stop."""
+"""Redis Cluster: the observed state, the next steps to converge, and which member may stop."""
 
 from __future__ import annotations
 
@@ -18,9 +18,9 @@ from ansible_collections.holdfast.platform.plugins.module_utils._redis.shards_gu
 
 ZONES = {"a1": "a", "b1": "b", "c1": "c", "a2": "a", "b2": "b", "c2": "c"}
 THIRDS: tuple[Ranges, ...] = (((0, 5460),), ((5461, 10921),), ((10922, 16383),))
-#: Who leads what, and who follows whom, when all is well.
-LEADS: dict[str, Ranges] = dict(zip(("a1", "b1", "c1"), THIRDS, strict=True))
-FOLLOWS = {"a2": "b1", "b2": "c1", "c2": "a1"}
+#: The slots of each primary and the primary of each replica in a healthy cluster.
+PRIMARY_SLOTS: dict[str, Ranges] = dict(zip(("a1", "b1", "c1"), THIRDS, strict=True))
+REPLICA_OF = {"a2": "b1", "b2": "c1", "c2": "a1"}
 
 
 def address(name: str) -> str:
@@ -36,12 +36,12 @@ def cluster(
     extra: tuple[Peer, ...] = (),
     **changes: Any,
 ) -> Reading:
-    """A cluster in which all that is given is known to all. down: who does not answer. strangers: whom nobody has met.
+    """Return a cluster whose nodes share one view. down: unreachable nodes. strangers: nodes that have not joined.
 
-    extra: further entries in everybody's view. changes: of all nodes.
+    extra: additional entries in the shared view. changes: fields to override on all nodes.
     """
-    leads = LEADS if leads is None else leads
-    follows = FOLLOWS if follows is None else follows
+    leads = PRIMARY_SLOTS if leads is None else leads
+    follows = REPLICA_OF if follows is None else follows
     peers = {
         name: Peer(
             name * 4,
@@ -64,82 +64,92 @@ def cluster(
     return Reading(nodes)
 
 
-def texts(reading: Reading) -> list[str]:
+def step_descriptions(reading: Reading) -> list[str]:
     return [step.text for step in shards.steps(reading, 1)]
 
 
 FRESH = cluster({}, {}, strangers=tuple(ZONES), state="fail")
 MET = cluster({}, {}, state="fail")
-#: Zone a was lost and came back: its replica in c leads, and c has two of three.
-CROWDED = cluster({"c2": THIRDS[0], "b1": THIRDS[1], "c1": THIRDS[2]}, {"a1": "c2", "a2": "b1", "b2": "c1"})
+#: Zone a failed and recovered. Its replica in zone c was promoted, so c has two of the three primaries.
+UNBALANCED = cluster({"c2": THIRDS[0], "b1": THIRDS[1], "c1": THIRDS[2]}, {"a1": "c2", "a2": "b1", "b2": "c1"})
 
 
 @pytest.mark.parametrize(
-    ("look", "found"),
+    ("observed", "result"),
     [
         (cluster(), []),
         pytest.param(
-            FRESH, [f"{name} meets the cluster" for name in ("a2", "b1", "b2", "c1", "c2")], id="nobody knows"
+            FRESH, [f"{name} meets the cluster" for name in ("a2", "b1", "b2", "c1", "c2")], id="no nodes have met"
         ),
         pytest.param(
             MET,
             ["a1 gets the slots 0-5460", "b1 gets the slots 5461-10921", "c1 gets the slots 10922-16383"],
-            id="nobody has slots",
+            id="no slots are assigned",
         ),
         pytest.param(
             cluster({"b1": THIRDS[1]}, {}, state="fail"),
             ["a1 gets the slots 0-5460", "c1 gets the slots 10922-16383"],
-            id="cut off while slots were given out",
+            id="slot assignment was interrupted",
         ),
-        pytest.param(cluster(follows={}), ["a2 follows b1", "b2 follows c1", "c2 follows a1"], id="nobody follows"),
-        pytest.param(cluster(follows={"a2": "b1", "c2": "a1"}), ["b2 follows c1"], id="an empty member follows"),
         pytest.param(
-            cluster(strangers=("b2",), follows={"a2": "b1", "c2": "a1"}), ["b2 meets the cluster"], id="one is new"
+            cluster(follows={}), ["a2 follows b1", "b2 follows c1", "c2 follows a1"], id="no replicas are assigned"
+        ),
+        pytest.param(
+            cluster(follows={"a2": "b1", "c2": "a1"}), ["b2 follows c1"], id="an empty member becomes a replica"
+        ),
+        pytest.param(
+            cluster(strangers=("b2",), follows={"a2": "b1", "c2": "a1"}),
+            ["b2 meets the cluster"],
+            id="one member is new",
         ),
         pytest.param(cluster(down=("c2",)), [], id="a replica is down"),
-        pytest.param(CROWDED, ["a1 leads in place of c2: zone c has too many primaries"], id="crowded"),
+        pytest.param(
+            UNBALANCED, ["a1 leads in place of c2: zone c has too many primaries"], id="a zone has too many primaries"
+        ),
         pytest.param(
             cluster(extra=(Peer("old", ":0", frozenset({"noaddr"})),)),
             [f"{name} forgets old" for name in sorted(ZONES)],
-            id="a former self",
+            id="stale node ID",
         ),
         pytest.param(
             cluster(
-                {name: LEADS[name] for name in ("b1", "c1")},
-                {**FOLLOWS, "c2": "old"},
+                {name: PRIMARY_SLOTS[name] for name in ("b1", "c1")},
+                {**REPLICA_OF, "c2": "old"},
                 extra=(Peer("old" * 4, ":0", frozenset({"noaddr"}), "", THIRDS[0]),),
             ),
             ["c2 leads: its primary has lost its data"],
-            id="a primary came back empty, and so quickly that it is not failed",
+            id="a primary restarted empty before it was marked as failed",
         ),
     ],
 )
-def test_what_comes_next(look: Reading, found: list[str]) -> None:
-    assert sorted(texts(look)) == sorted(found)
+def test_next_steps_converge_the_cluster(observed: Reading, result: list[str]) -> None:
+    assert sorted(step_descriptions(observed)) == sorted(result)
 
 
-def test_a_crowded_zone_waits_until_all_is_well() -> None:
-    nodes = {**CROWDED.nodes, "b2": replace(CROWDED.nodes["b2"], linked=False)}
+def test_primaries_are_not_rebalanced_while_a_replica_is_disconnected() -> None:
+    nodes = {**UNBALANCED.nodes, "b2": replace(UNBALANCED.nodes["b2"], linked=False)}
     assert shards.steps(Reading(nodes), 1) == []
 
 
 @pytest.mark.parametrize(
-    ("look", "reason"),
+    ("observed", "reason"),
     [
-        pytest.param(cluster({}, {}, down=("b1",)), "not given out anew while b1 gives no answer", id="one is missing"),
+        pytest.param(
+            cluster({}, {}, down=("b1",)), "not given out anew while b1 gives no answer", id="a member is down"
+        ),
         pytest.param(
             cluster({"a1": THIRDS[0], "b1": THIRDS[1]}, keys=1),
             "nobody has the slots 10922-16383, and they are not given out anew while a1, .* has data",
-            id="a lost shard is nobody's",
+            id="slots of a lost shard stay unassigned",
         ),
     ],
 )
-def test_slots_are_given_out_once(look: Reading, reason: str) -> None:
+def test_slots_are_not_assigned_while_a_member_is_down_or_has_data(observed: Reading, reason: str) -> None:
     with pytest.raises(Failed, match=reason):
-        shards.steps(look, 1)
+        shards.steps(observed, 1)
 
 
-def test_who_belongs_to_another_cluster() -> None:
+def test_member_of_another_cluster_is_refused() -> None:
     with pytest.raises(Failed, match="c1 serves slots 10922-16383 of another cluster than a1"):
         shards.steps(cluster(strangers=("c1",)), 1)
 
@@ -157,46 +167,50 @@ def test_who_belongs_to_another_cluster() -> None:
         (ZONES, 2, "wants 9 members"),
     ],
 )
-def test_members_that_can_not_form_shards(zones: dict[str, str], replicas: int, reason: str) -> None:
+def test_bootstrap_rejects_unsuitable_member_zone_or_replica_counts(
+    zones: dict[str, str], replicas: int, reason: str
+) -> None:
     with pytest.raises(Failed, match=reason):
         shards.founders(zones, replicas)
 
 
-def test_another_zone_counts_more_than_a_few_bytes() -> None:
+def test_successor_in_another_zone_beats_a_slightly_higher_offset() -> None:
     nodes = dict(cluster(follows={"a2": "a1", "b2": "c1", "c2": "a1"}).nodes)
     nodes["a2"] = replace(nodes["a2"], offset=101)
     assert State(Reading(nodes)).successor("a1") == "c2"
 
 
 @pytest.mark.parametrize(
-    ("look", "name", "reasons", "successor"),
+    ("observed", "name", "reasons", "successor"),
     [
         (cluster(), "a1", [], "c2"),
         (cluster(), "a2", [], ""),
-        pytest.param(cluster(down=("c2",)), "a2", ["c2 is down: no answer"], "", id="another one is down"),
+        pytest.param(cluster(down=("c2",)), "a2", ["c2 is down: no answer"], "", id="another member is down"),
         pytest.param(
             cluster(down=("c2",)),
             "a1",
             ["c2 is down: no answer", "a1 leads the slots 0-5460, and no replica could take over"],
             "",
-            id="its replica is down",
+            id="the primary's replica is down",
         ),
-        pytest.param(cluster(down=("c2",)), "c2", [], "", id="itself is down"),
-        pytest.param(cluster(follows={"a2": "b1"}), "c2", [], "", id="it has no shard yet"),
-        pytest.param(cluster(follows={"a2": "b1", "c2": "a1"}), "a2", [], "", id="another one has no shard yet"),
+        pytest.param(cluster(down=("c2",)), "c2", [], "", id="the member itself is down"),
+        pytest.param(cluster(follows={"a2": "b1"}), "c2", [], "", id="the member has no shard yet"),
+        pytest.param(cluster(follows={"a2": "b1", "c2": "a1"}), "a2", [], "", id="another member has no shard yet"),
     ],
 )
-def test_may_stop(look: Reading, name: str, reasons: list[str], successor: str) -> None:
-    state = State(look)
+def test_guard_lists_reasons_against_stopping_and_names_the_successor(
+    observed: Reading, name: str, reasons: list[str], successor: str
+) -> None:
+    state = State(observed)
     assert (state.reasons(name), state.successor(name)) == (reasons, successor)
 
 
 @pytest.mark.parametrize(
-    ("look", "problems"),
+    ("observed", "problems"),
     [
         (cluster(), []),
-        (CROWDED, ["zone c has so many of the primaries"]),
-        (cluster(follows={**FOLLOWS, "c2": "b1"}), ["a1 leads slots 0-5460 and has no replica in another zone"]),
+        (UNBALANCED, ["zone c has so many of the primaries"]),
+        (cluster(follows={**REPLICA_OF, "c2": "b1"}), ["a1 leads slots 0-5460 and has no replica in another zone"]),
         (
             cluster(extra=(Peer("x", "10.0.9.9:6379"),)),
             ["10.0.9.9:6379 is in the cluster, and nobody declared it; `holdfast remove` ends that"],
@@ -207,23 +221,23 @@ def test_may_stop(look: Reading, name: str, reasons: list[str], successor: str) 
         ),
     ],
 )
-def test_what_is_wrong(look: Reading, problems: list[str]) -> None:
-    found = shards.judge(look, 1)
-    assert len(found) >= len(problems)
-    assert all(any(part in one for one in found) for part in problems), found
-    assert bool(found) == bool(problems)
+def test_health_check_reports_cluster_problems(observed: Reading, problems: list[str]) -> None:
+    result = shards.judge(observed, 1)
+    assert len(result) >= len(problems)
+    assert all(any(part in message for message in result) for part in problems), result
+    assert bool(result) == bool(problems)
 
 
-def test_who_leads_is_not_forgotten() -> None:
+def test_forget_is_refused_for_a_primary_or_while_another_member_is_down() -> None:
     with pytest.raises(Failed, match="a1 still leads the slots 0-5460"):
         shards.forgets(cluster(), "a1", "")
-    followed = cluster({"c2": THIRDS[0], "b1": THIRDS[1], "c1": THIRDS[2]}, {"a2": "b1", "b2": "c1"}, down=("a1",))
-    assert {step.node for step in shards.forgets(followed, "a1", "")} == set(ZONES) - {"a1"}
+    failed_over = cluster({"c2": THIRDS[0], "b1": THIRDS[1], "c1": THIRDS[2]}, {"a2": "b1", "b2": "c1"}, down=("a1",))
+    assert {step.node for step in shards.forgets(failed_over, "a1", "")} == set(ZONES) - {"a1"}
     with pytest.raises(Failed, match="a2 is not forgotten while b2 is down"):
         shards.forgets(cluster(down=("b2",)), "a2", "")
 
 
-def test_members_meet_on_the_port_that_their_bus_really_has() -> None:
+def test_cluster_meet_uses_the_actual_bus_port() -> None:
     """Redis would add 10000 to the server's port."""
     nodes = {}
     for name, zone in ZONES.items():
@@ -233,11 +247,11 @@ def test_members_meet_on_the_port_that_their_bus_really_has() -> None:
     assert commands == {name: ("CLUSTER", "MEET", "10.0.1.1", 6379, 10022) for name in ZONES if name != "a1"}
 
 
-def test_what_cluster_nodes_says() -> None:
-    found = shards.peers(
+def test_cluster_nodes_output_is_parsed() -> None:
+    result = shards.peers(
         "07c 10.0.0.1:6379@16379,host myself,master - 0 1426238316232 2 connected 0-5 7 [93-<-e7d]\n"
         "e7d 10.0.0.2:6379@16379 slave,fail 07c 1426238317239 0 2 disconnected\n"
     )
     slots = ((0, 5), (7, 7))
-    assert found["07c"] == Peer("07c", "10.0.0.1:6379", frozenset({"myself", "master"}), "", slots, 16379)
-    assert (found["e7d"].primary, found["e7d"].lost) == ("07c", True)
+    assert result["07c"] == Peer("07c", "10.0.0.1:6379", frozenset({"myself", "master"}), "", slots, 16379)
+    assert (result["e7d"].primary, result["e7d"].lost) == ("07c", True)

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Which shards there are to copy, and when a copy of them would not be whole."""
+"""Which shards to back up, and when a backup of them would be incomplete."""
 
 from __future__ import annotations
 
@@ -18,25 +18,25 @@ def node(number: int, role: str, health: str = "online") -> dict[str, Any]:
     return {"id": f"{number}" * 40, "tls-port": 6379, "ip": f"10.0.0.{number}", "role": role, "health": health}
 
 
-def said(*shards: tuple[list[int], list[dict[str, Any]]]) -> list[dict[str, Any]]:
-    """What CLUSTER SHARDS says."""
+def reply(*shards: tuple[list[int], list[dict[str, Any]]]) -> list[dict[str, Any]]:
+    """Return a CLUSTER SHARDS reply."""
     return [{"slots": slots, "nodes": nodes} for slots, nodes in shards]
 
 
-def whole() -> list[dict[str, Any]]:
-    return said(*((list(slots), [node(number + 3, "replica"), node(number, "master")])
+def healthy_shards() -> list[dict[str, Any]]:
+    return reply(*((list(slots), [node(number + 3, "replica"), node(number, "master")])
                   for number, slots in enumerate(THIRDS, 1)))  # fmt: skip
 
 
-def test_shards_are_in_the_order_of_their_slots_with_who_leads_and_who_follows() -> None:
-    found = rules.shards(reversed(whole()))
+def test_shards_are_sorted_by_slot_with_their_primary_and_replicas() -> None:
+    found = rules.shards(reversed(healthy_shards()))
     assert [shard["slots"] for shard in found] == [[tuple(pair)] for pair in THIRDS]
     assert [shard["primary"] for shard in found] == ["10.0.0.1:6379", "10.0.0.2:6379", "10.0.0.3:6379"]
     assert [shard["replicas"] for shard in found] == [["10.0.0.4:6379"], ["10.0.0.5:6379"], ["10.0.0.6:6379"]]
 
 
-def test_a_shard_of_several_ranges_and_one_without_slots() -> None:
-    shards = [*said(([], [node(7, "master")])), *whole()]
+def test_shard_may_have_several_ranges_and_a_slotless_shard_is_skipped() -> None:
+    shards = [*reply(([], [node(7, "master")])), *healthy_shards()]
     shards[1]["slots"], shards[2]["slots"] = [0, 99, 200, 5460], [100, 199, 5461, 10921]
     assert [shard["slots"] for shard in rules.shards(shards)] == [
         [(0, 99), (200, 5460)], [(100, 199), (5461, 10921)], [(10922, 16383)],
@@ -44,18 +44,18 @@ def test_a_shard_of_several_ranges_and_one_without_slots() -> None:
 
 
 @pytest.mark.parametrize(
-    ("health", "count"),
+    ("health", "slot_range"),
     [({"master": "fail"}, "5461-10921"), ({"master": "loading"}, "5461-10921")],
 )
-def test_slots_without_a_primary_that_answers_are_named(health: dict[str, str], count: str) -> None:
-    shards = whole()
+def test_slots_without_an_online_primary_are_named_in_the_error(health: dict[str, str], slot_range: str) -> None:
+    shards = healthy_shards()
     shards[1]["nodes"] = [node(5, "replica"), node(2, "master", health["master"])]
-    with pytest.raises(SystemExit, match=f"no primary that answers has the slots {count}"):
+    with pytest.raises(SystemExit, match=f"no primary that answers has the slots {slot_range}"):
         rules.shards(shards)
 
 
-def test_a_replica_that_is_down_is_not_asked() -> None:
-    shards = whole()
+def test_failed_replica_is_not_a_backup_source() -> None:
+    shards = healthy_shards()
     shards[0]["nodes"][0]["health"] = "fail"
     assert rules.shards(shards)[0]["replicas"] == []
 
@@ -71,11 +71,11 @@ def test_a_replica_that_is_down_is_not_asked() -> None:
         ([*THIRDS, (7, 7)], "slot 7 is there twice"),
     ],
 )
-def test_what_is_wrong_with_ranges(pairs: Any, problem: str) -> None:
+def test_slot_gaps_and_overlaps_are_reported(pairs: Any, problem: str) -> None:
     assert rules.gap(list(pairs)) == problem
 
 
-def test_an_address_of_ip_6() -> None:
+def test_ipv6_address_is_formatted_and_parsed() -> None:
     assert rules.where({"ip": "fd00::1", "port": 6379}) == "[fd00::1]:6379"
     assert rules.member("[fd00::1]:6379")[1:] == ["-h", "fd00::1", "-p", "6379"]
 
@@ -88,7 +88,7 @@ def test_an_address_of_ip_6() -> None:
         ({"master_link_status": "down", "slave_repl_offset": "100"}, "primary:1"),
     ],
 )
-def test_a_replica_is_copied_when_it_has_all(
+def test_replica_is_the_backup_source_only_when_in_sync(
     monkeypatch: pytest.MonkeyPatch, facts: dict[str, str], source: str
 ) -> None:
     monkeypatch.setattr(rules, "SYNC", 0.3)
@@ -98,6 +98,6 @@ def test_a_replica_is_copied_when_it_has_all(
     assert rules.source({"primary": "primary:1", "replicas": ["replica:1"]}) == source
 
 
-def test_keys_are_counted_in_the_snapshot_itself() -> None:
-    said = "[offset 168] \\o/ RDB looks OK! \\o/\n[info] 8 keys read\n[info] 2 expires\n[info] 0 already expired\n"
-    assert rules.keys(said) == 8
+def test_key_count_is_read_from_the_rdb_check_output() -> None:
+    reply = "[offset 168] \\o/ RDB looks OK! \\o/\n[info] 8 keys read\n[info] 2 expires\n[info] 0 already expired\n"
+    assert rules.keys(reply) == 8

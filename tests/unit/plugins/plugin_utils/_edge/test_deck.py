@@ -61,29 +61,29 @@ def merged(*texts: str) -> dict[str, Any]:
 
 
 def test_references_and_variables_are_resolved() -> None:
-    found = merged(FILE)
-    assert found == merged(FILE)
-    unnamed, gone = found["routes"]
+    config = merged(FILE)
+    assert config == merged(FILE)
+    unnamed, gone = config["routes"]
     assert (unnamed["service"], unnamed["snis"]) == ("shop", ["shop.example.org"])
     assert gone == {"name": "404", "service": "office", "paths": ["/gone"]}
-    assert found["keyauth_credentials"] == [{"key": "the-key", "consumer": "1001"}]
-    assert found["services"][1]["client_certificate"] == found["snis"][0]["certificate"]
+    assert config["keyauth_credentials"] == [{"key": "the-key", "consumer": "1001"}]
+    assert config["services"][1]["client_certificate"] == config["snis"][0]["certificate"]
     limit = {"minute": 5, "error_message": "{{ not a template }}"}
-    assert found["plugins"] == [
+    assert config["plugins"] == [
         {"name": "key-auth", "route": unnamed["name"]},
         {"name": "rate-limiting", "service": "shop", "consumer": "1001", "config": limit},
         {"name": "prometheus", "config": {"latency_metrics": True, "per_consumer": True}},
     ]
-    assert kong.names(found) == ["office.example.org", "shop.example.org"]
+    assert kong.names(config) == ["office.example.org", "shop.example.org"]
 
 
 def test_credentials_are_hidden() -> None:
-    found = merged(FILE)
+    config = merged(FILE)
     for secret in ("the-key", "open-sesame", "PRIVATE"):
-        assert (secret in kong.text(found), secret in kong.shown(found)) == (True, False)
+        assert (secret in kong.text(config), secret in kong.shown(config)) == (True, False)
 
 
-def test_a_database_gets_every_entity() -> None:
+def test_database_plan_includes_every_entity() -> None:
     names = {step.name for step in stored.plan(json.loads(kong.text(merged(FILE))), {}).steps}
     assert len(names) == 16
     assert {"plugin rate-limiting of service shop of consumer 1001", "target 10.0.0.5:80 of upstream pool"} < names
@@ -105,7 +105,7 @@ def test_a_database_gets_every_entity() -> None:
         (f"basicauth_credentials: [{{consumer: 1001, username: b, password: {'ab' * 20}}}]", "a hash from a dump"),
     ],
 )
-def test_what_cannot_be_converted_is_refused(text: str, reason: str) -> None:
+def test_unsupported_or_invalid_deck_content_is_rejected(text: str, reason: str) -> None:
     with pytest.raises(InvalidError, match=f"kong1.yml: .*{reason}"):
         merged(FILE, f"_format_version: '3.0'\n{text}")
 

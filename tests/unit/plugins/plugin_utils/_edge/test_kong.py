@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Kong's configuration, made of what a site declares."""
+"""Kong's configuration, generated from a site's declarations."""
 
 from __future__ import annotations
 
@@ -25,35 +25,37 @@ SECRETS = {
 }
 
 
-def made(**given: Any) -> dict[str, Any]:
+def build_config(**declaration: Any) -> dict[str, Any]:
     known = Known(catalogue.load(), lambda _: HOSTS, {}, "example.org")
-    declared = {f"kong_{part}": given.get(part, {}) for part in ("services", "consumers", "certificates", "plugins")}
+    declared = {
+        f"kong_{part}": declaration.get(part, {}) for part in ("services", "consumers", "certificates", "plugins")
+    }
     return kong.configuration(declared, known, SECRETS.__getitem__, ROOTS)
 
 
-def test_a_service_of_the_site() -> None:
-    found = made(services={"watch": {"service": "prometheus", "retries": 2, "plugins": {"key-auth": {}}}})
-    [service], [upstream] = found["services"], found["upstreams"]
+def test_site_service_gets_a_route_and_a_health_checked_tls_upstream() -> None:
+    config = build_config(services={"watch": {"service": "prometheus", "retries": 2, "plugins": {"key-auth": {}}}})
+    [service], [upstream] = config["services"], config["upstreams"]
     assert service["routes"] == [{"name": "watch", "hosts": ["watch.example.org"], "plugins": []}]
     assert (service["host"], service["protocol"], service["retries"]) == (upstream["name"], "https", 2)
     assert service["plugins"] == [{"name": "key-auth", "config": {}}]
-    assert service["ca_certificates"] == [one["id"] for one in found["ca_certificates"]]
+    assert service["ca_certificates"] == [item["id"] for item in config["ca_certificates"]]
     assert len(set(service["ca_certificates"])) == 2
-    assert [one["target"] for one in upstream["targets"]] == ["10.0.1.1:9090", "10.0.2.1:9090"]
+    assert [item["target"] for item in upstream["targets"]] == ["10.0.1.1:9090", "10.0.2.1:9090"]
     assert upstream["host_header"] == "prometheus.example.org"
     active = upstream["healthchecks"]["active"]
     assert (active["type"], active["http_path"], active["https_sni"]) == ("https", "/-/ready", upstream["host_header"])
-    assert kong.names(found) == ["watch.example.org"]
+    assert kong.names(config) == ["watch.example.org"]
 
 
-def test_other_servers_with_weights_and_an_upstream_of_ones_own() -> None:
-    given = {
+def test_external_targets_keep_weights_and_custom_upstream_settings() -> None:
+    declaration = {
         "to": {"http://10.9.0.1:8080": 90, "http://10.9.0.2": 10},
         "upstream": {"algorithm": "consistent-hashing", "healthchecks": {"active": {"timeout": 5}}},
         "routes": {"all": {"paths": ["/"], "plugins": {"rate-limiting": {"minute": 5, "policy": "local"}}}},
     }
-    found = made(services={"office": given})
-    [upstream], [service] = found["upstreams"], found["services"]
+    config = build_config(services={"office": declaration})
+    [upstream], [service] = config["upstreams"], config["services"]
     assert upstream["targets"] == [{"target": "10.9.0.1:8080", "weight": 90}, {"target": "10.9.0.2:80", "weight": 10}]
     assert (upstream["algorithm"], upstream["healthchecks"]["active"]["timeout"]) == ("consistent-hashing", 5)
     active = upstream["healthchecks"]["active"]
@@ -62,9 +64,11 @@ def test_other_servers_with_weights_and_an_upstream_of_ones_own() -> None:
     assert service["routes"][0]["plugins"] == [{"name": "rate-limiting", "config": {"minute": 5, "policy": "local"}}]
 
 
-def test_two_credentials_count_while_one_replaces_the_other() -> None:
-    found = made(consumers={"office": {"key": "kong/office", "groups": ["staff"]}, "shop": {"jwt": "kong/shop"}})
-    office, shop = found["consumers"]
+def test_both_credentials_are_configured_during_a_rotation() -> None:
+    config = build_config(
+        consumers={"office": {"key": "kong/office", "groups": ["staff"]}, "shop": {"jwt": "kong/shop"}}
+    )
+    office, shop = config["consumers"]
     assert office["keyauth_credentials"] == [{"key": "key-of-today"}, {"key": "key-of-tomorrow"}]
     assert office["acls"] == [{"group": "staff"}]
     assert shop["jwt_secrets"] == [
@@ -73,36 +77,36 @@ def test_two_credentials_count_while_one_replaces_the_other() -> None:
     ]
 
 
-def test_nobody_is_shown_a_credential() -> None:
+def test_credentials_are_masked_in_displayed_config_and_errors() -> None:
     plugin = {
         "redis": {"password": "sesame", "host": "r.example.org"},
         "add": {"headers": ["x: Ali 40"]},
         "policy": "redis",
     }
-    found = made(
+    config = build_config(
         consumers={"office": {"key": "kong/office"}, "shop": {"basic": "kong/shop"}},
         certificates={"own": {"names": ["a.example.org"], "certificate": "C", "key": "PRIVATE"}},
         plugins={"x": plugin},
     )
-    text, shown = kong.text(found), kong.shown(found)
-    assert json.loads(text)["consumers"] == found["consumers"]
+    text, shown = kong.text(config), kong.shown(config)
+    assert json.loads(text)["consumers"] == config["consumers"]
     assert json.loads(text)["plugins"] == [{"name": "x", "config": plugin}]
-    for word in ("key-of-today", "key-of-tomorrow", "shops-word", "PRIVATE", "sesame", "Ali"):
-        assert word in text
-        assert word not in shown
+    for secret in ("key-of-today", "key-of-tomorrow", "shops-word", "PRIVATE", "sesame", "Ali"):
+        assert secret in text
+        assert secret not in shown
     assert '"redis"' in shown
-    said = "in 'consumers': entity with key set to 'key-of-today' already declared"
-    assert mask(said, [text.encode()]) == said.replace("key-of-today", "********")
+    message = "in 'consumers': entity with key set to 'key-of-today' already declared"
+    assert mask(message, [text.encode()]) == message.replace("key-of-today", "********")
 
 
-def test_texts_stay_texts() -> None:
-    odd = 'a"b\\c\n{{ 1 }} \\1'
-    found = made(plugins={"x": {"secret": odd, "name": "é"}})
-    assert json.loads(kong.text(found))["plugins"][0]["config"] == {"secret": odd, "name": "é"}
+def test_special_characters_in_strings_survive_serialization() -> None:
+    special = 'a"b\\c\n{{ 1 }} \\1'
+    config = build_config(plugins={"x": {"secret": special, "name": "é"}})
+    assert json.loads(kong.text(config))["plugins"][0]["config"] == {"secret": special, "name": "é"}
 
 
 @pytest.mark.parametrize(
-    ("given", "reason"),
+    ("declaration", "reason"),
     [
         ({"services": {"x": {"servcie": "shop"}}}, "kong_services.x .*{service: shop}"),
         ({"services": {"x": {"to": ["10.0.0.5:80"]}}}, "http:// or https://"),
@@ -119,38 +123,38 @@ def test_texts_stay_texts() -> None:
         ({"plugins": {"rate-limiting": 5}}, "must be a mapping"),
     ],
 )
-def test_what_can_not_be_is_refused(given: dict[str, Any], reason: str) -> None:
+def test_invalid_declarations_are_rejected(declaration: dict[str, Any], reason: str) -> None:
     with pytest.raises(InvalidError, match=reason):
-        made(**given)
+        build_config(**declaration)
 
 
-def test_a_secret_that_does_not_fit_is_refused() -> None:
+def test_secret_with_the_wrong_rotation_policy_is_rejected() -> None:
     with pytest.raises(SecretsError, match=r"kong_consumers.x.secret: kong/office is 'dual'"):
-        made(consumers={"x": {"basic": "kong/office"}})
+        build_config(consumers={"x": {"basic": "kong/office"}})
 
 
-def test_a_key_belongs_to_one_consumer() -> None:
+def test_key_shared_by_two_consumers_is_rejected() -> None:
     with pytest.raises(InvalidError, match=r"kong_consumers.y.key: x has it, too"):
-        made(consumers={"x": {"key": "kong/office"}, "y": {"key": "kong/office"}})
+        build_config(consumers={"x": {"key": "kong/office"}, "y": {"key": "kong/office"}})
 
 
-def test_no_request_marks_a_target_as_failed() -> None:
-    [upstream] = made(services={"x": {"to": ["http://a", "http://b"]}})["upstreams"]
+def test_only_active_health_checks_mark_a_target_as_unhealthy() -> None:
+    [upstream] = build_config(services={"x": {"to": ["http://a", "http://b"]}})["upstreams"]
     assert set(upstream["healthchecks"]["passive"]["unhealthy"].values()) == {0}
     assert upstream["healthchecks"]["active"]["unhealthy"]["tcp_failures"] == 1
 
 
-def test_numbers_are_names() -> None:
+def test_numeric_names_are_converted_to_strings() -> None:
     routes = {404: {"paths": ["/"]}, "all": {"paths": ["/a"]}}
-    found = made(consumers={1001: {}, "office": {}}, services={"x": {"to": ["http://a"], "routes": routes}})
-    assert [one["username"] for one in found["consumers"]] == ["1001", "office"]
-    assert [one["name"] for one in found["services"][0]["routes"]] == ["404", "all"]
+    config = build_config(consumers={1001: {}, "office": {}}, services={"x": {"to": ["http://a"], "routes": routes}})
+    assert [item["username"] for item in config["consumers"]] == ["1001", "office"]
+    assert [item["name"] for item in config["services"][0]["routes"]] == ["404", "all"]
 
 
-def test_a_consumer_keeps_kongs_own_lists_with_credentials_hidden() -> None:
-    given = {"acls": [{"group": "a"}], "groups": ["a", "b"], "keyauth_credentials": [{"key": "Own"}]}
-    found = made(consumers={"office": {**given, "key": "kong/office"}})
-    [office] = found["consumers"]
+def test_consumer_keeps_native_kong_lists_with_credentials_masked() -> None:
+    declaration = {"acls": [{"group": "a"}], "groups": ["a", "b"], "keyauth_credentials": [{"key": "Own"}]}
+    config = build_config(consumers={"office": {**declaration, "key": "kong/office"}})
+    [office] = config["consumers"]
     assert office["acls"] == [{"group": "a"}, {"group": "b"}]
-    assert [one["key"] for one in office["keyauth_credentials"]] == ["Own", "key-of-today", "key-of-tomorrow"]
-    assert "Own" not in kong.shown(found)
+    assert [item["key"] for item in office["keyauth_credentials"]] == ["Own", "key-of-today", "key-of-tomorrow"]
+    assert "Own" not in kong.shown(config)

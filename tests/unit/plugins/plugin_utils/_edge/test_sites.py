@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Who answers behind the paths of a proxy."""
+"""Resolving the paths of a proxy site to locations and upstreams."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems i
 HOSTS = [{"name": "a1", "address": "10.0.1.1"}, {"name": "b1", "address": "10.0.2.1"}]
 
 
-def made(sites: dict[str, Any], **settings: Any) -> dict[str, Any]:
+def resolve_sites(sites: dict[str, Any], **settings: Any) -> dict[str, Any]:
     def hosts(service: str) -> list[dict[str, str]]:
         return [] if service == "redis" else HOSTS
 
@@ -27,10 +27,10 @@ def made(sites: dict[str, Any], **settings: Any) -> dict[str, Any]:
     )
 
 
-def test_a_service_of_the_site() -> None:
-    found = made({"watch": {"paths": {"/": {"service": "prometheus"}}}})
-    assert found["sites"][0]["names"] == ["watch.example.org"]
-    assert found["upstreams"] == {
+def test_site_service_resolves_to_an_https_upstream_of_its_hosts() -> None:
+    result = resolve_sites({"watch": {"paths": {"/": {"service": "prometheus"}}}})
+    assert result["sites"][0]["names"] == ["watch.example.org"]
+    assert result["upstreams"] == {
         "prometheus-web": {
             "servers": ["10.0.1.1:9999", "10.0.2.1:9999"],
             "scheme": "https",
@@ -39,11 +39,11 @@ def test_a_service_of_the_site() -> None:
     }
 
 
-def test_other_servers() -> None:
-    found = made(
+def test_external_urls_resolve_to_upstreams_with_default_ports() -> None:
+    result = resolve_sites(
         {"x": {"paths": {"/": {"to": ["http://a:8080", "http://b"]}, "/s/": {"to": ["https://c.example.org"]}}}}
     )
-    assert [(one["servers"], one["server_name"]) for one in found["upstreams"].values()] == [
+    assert [(upstream["servers"], upstream["server_name"]) for upstream in result["upstreams"].values()] == [
         (["a:8080", "b:80"], ""),
         (["c.example.org:443"], "c.example.org"),
     ]
@@ -77,20 +77,20 @@ def test_other_servers() -> None:
         ({"certificate": "x", "paths": {"/": {"files": "/srv"}}}, "key"),
     ],
 )
-def test_what_can_not_be_served_is_refused(site: dict[str, Any], reason: str) -> None:
+def test_invalid_site_declarations_are_rejected(site: dict[str, Any], reason: str) -> None:
     with pytest.raises(InvalidError, match=reason):
-        made({"other": {"paths": {"/": {"files": "/srv"}}}, "shop": site})
+        resolve_sites({"other": {"paths": {"/": {"files": "/srv"}}}, "shop": site})
 
 
-def path_of(given: dict[str, Any], path: str = "/", **settings: Any) -> dict[str, Any]:
-    found: dict[str, Any] = made({"shop": {"paths": {path: given}}}, **settings)["sites"][0]["paths"][0]
-    return found
+def path_of(options: dict[str, Any], path: str = "/", **settings: Any) -> dict[str, Any]:
+    result: dict[str, Any] = resolve_sites({"shop": {"paths": {path: options}}}, **settings)["sites"][0]["paths"][0]
+    return result
 
 
-def test_values_may_be_strings() -> None:
-    given = {"strip": "yes", "limit": "20", "allow": "10.1.0.0/255.255.0.0, 10.1.2.3", "timeout": "5m"}
-    found = path_of({"to": "http://a", "body_size": "1M", **given})
-    assert [found[key] for key in (*given, "body_size")] == [True, 20, ["10.1.0.0/16"], 300, 2**20]
+def test_path_options_may_be_given_as_strings() -> None:
+    options = {"strip": "yes", "limit": "20", "allow": "10.1.0.0/255.255.0.0, 10.1.2.3", "timeout": "5m"}
+    result = path_of({"to": "http://a", "body_size": "1M", **options})
+    assert [result[key] for key in (*options, "body_size")] == [True, 20, ["10.1.0.0/16"], 300, 2**20]
 
 
 @pytest.mark.parametrize(
@@ -104,12 +104,12 @@ def test_locations_are_quoted(path: str, location: str) -> None:
 def test_a_block_with_its_own_header_repeats_the_inherited_ones() -> None:
     headers = {"X-A": "a\nb\n", "X-B": None, "X-C": 0}
     assert path_of({"files": "/srv"}, headers=headers)["headers"] == []
-    found = path_of({"files": "/srv", "directives": "add_header x-c 1;"}, headers=headers)
-    assert found["headers"] == [("X-A", '"a b"'), ("X-B", '""')]
+    result = path_of({"files": "/srv", "directives": "add_header x-c 1;"}, headers=headers)
+    assert result["headers"] == [("X-A", '"a b"'), ("X-B", '""')]
 
 
 @pytest.mark.parametrize(
-    ("given", "dynamic"),
+    ("options", "dynamic"),
     [
         ({"to": ["http://billing.service.consul"]}, True),
         ({"to": ["http://billing.service.consul"], "resolve": False}, False),
@@ -119,10 +119,10 @@ def test_a_block_with_its_own_header_repeats_the_inherited_ones() -> None:
         ({"to": ["http://a.example.org", "http://b.example.org"]}, False),
     ],
 )
-def test_which_names_are_resolved_per_request(given: dict[str, Any], *, dynamic: bool) -> None:
+def test_only_eligible_dns_names_are_resolved_per_request(options: dict[str, Any], *, dynamic: bool) -> None:
     resolver = Resolver.parse("nameserver 127.0.0.55\nnameserver 10.0.0.2\n10.0.0.9 DB.example.org db # old\n")
-    found = made({"shop": {"paths": {"/": given}}}, resolver=resolver)
-    assert ("dynamic" in found["upstreams"]["shop-0"], found["resolvers"]) == (dynamic, ["127.0.0.55"])
+    result = resolve_sites({"shop": {"paths": {"/": options}}}, resolver=resolver)
+    assert ("dynamic" in result["upstreams"]["shop-0"], result["resolvers"]) == (dynamic, ["127.0.0.55"])
 
 
 def test_all_remote_name_servers_are_used() -> None:

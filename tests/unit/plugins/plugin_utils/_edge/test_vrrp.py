@@ -19,18 +19,20 @@ WEB = {"address": "10.0.0.20/24", "router_id": 65}
 def instances(*hosts: dict[str, Any]) -> list[dict[str, Any]]:
     """Return the instances of the last host."""
     members = [{"name": f"h{number}", "address": f"10.0.0.{number}"} for number in range(1, len(hosts) + 1)]
-    settings = {one["name"]: {**vrrp.ELECTION, **given} for one, given in zip(members, hosts, strict=True)}
+    settings = {
+        member["name"]: {**vrrp.ELECTION, **overrides} for member, overrides in zip(members, hosts, strict=True)
+    }
     return vrrp.instances(members[-1]["name"], members, settings)
 
 
-def test_hosts_with_the_same_address_are_peers() -> None:
+def test_hosts_with_the_same_virtual_ip_are_peers() -> None:
     api, web = instances(API, WEB, API, {**API, "port": "443", "instances": {"web": WEB}})
     assert (api["name"], api["peers"], api["priority"]) == ("shared", ["10.0.0.1", "10.0.0.3"], 248)
     assert (web["name"], web["peers"], web["priority"], web["port"]) == ("web", ["10.0.0.2"], 249, 443)
 
 
 @pytest.mark.parametrize(
-    ("given", "reason"),
+    ("overrides", "reason"),
     [
         ({}, "keepalived_address: h2 has no virtual IP"),
         ({"address": "10.0.0.20"}, "keepalived_address .*not a virtual IP"),
@@ -46,6 +48,6 @@ def test_hosts_with_the_same_address_are_peers() -> None:
         ({**API, "path": '/a" b'}, "keepalived_path .*without spaces"),
     ],
 )
-def test_what_cannot_work_is_refused(given: dict[str, Any], reason: str) -> None:
+def test_invalid_vrrp_settings_are_rejected(overrides: dict[str, Any], reason: str) -> None:
     with pytest.raises(InvalidError, match=reason):
-        instances(API, given)
+        instances(API, overrides)
