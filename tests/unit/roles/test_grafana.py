@@ -82,4 +82,4 @@ def test_settings_data_sources_dashboards_and_queries_are_rendered(tmp_path: Pat
     subprocess.run([promtool, "check", "rules", rules], capture_output=True, check=True)
     rules.write_text(rendered[QUERIES].replace("sum by (job) (", "sum by job ("), encoding="utf-8")
     result = subprocess.run([promtool, "check", "rules", rules], capture_output=True, text=True, check=False)
-    assert result.returncode and "Members that do not answer" not in result.stdout
+    assert result.returncode and "could not parse expression" in result.stderr, result.stdout + result.stderr

@@ -90,7 +90,9 @@ def test_listener_on_a_port_the_site_does_not_use_is_no_conflict(run: Run, monke
 
 def test_service_without_a_bundle_is_not_assessed(run: Run, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setitem(ROLE, "tasks/main.yml", "[]")
-    assert "Shop" not in run(ROOT / "playbooks/assess.yml", 1).stdout
+    result = run(ROOT / "playbooks/assess.yml", 1)
+    assert result.returncode == 0, result.stdout + result.stderr
+    assert "Shop" not in result.stdout
 
 
 def test_node_exporter_is_not_listed_as_new_without_prometheus(run: Run) -> None:

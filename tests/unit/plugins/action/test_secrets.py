@@ -45,7 +45,7 @@ INI = "[etcd]\ndb1 zone=a ansible_connection=local\n\n[all:vars]\nansible_become
             f"\ufeff# Ours\n{INI}", ["hosts.ini: the file: begins with a byte-order mark; save it without"], id="BOM"
         ),
         pytest.param(
-            f"{INI}base_users={{'eve': {{'sudo': 'no'}}}}\nbase_audit={{{{ 'perhaps' }}}}\n",
+            f"{INI}base_users={{'eve': {{'sudo': 'no'}}}}\nbase_audit={{{{ 'perhaps' | lower }}}}\n",
             [],
             id="values that the roles evaluate",
         ),
@@ -72,4 +72,5 @@ def test_invalid_inventory_is_reported_before_secrets_are_written(tmp_path: Path
     )
     lines = (line.strip().removeprefix(f"{inventory.parent}/") for line in result.stdout.splitlines())
     assert sorted(line for line in lines if line.startswith(("inventory: ", "hosts.ini: "))) == errors
+    assert bool(result.returncode) == bool(errors), result.stdout + result.stderr
     assert not (errors and (inventory.parent / "secrets").exists())

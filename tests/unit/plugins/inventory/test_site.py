@@ -366,7 +366,7 @@ def test_lab_inventory_uses_the_network_of_the_running_lab(
     assert run.returncode == 0, run.stderr
     variables = json.loads(run.stdout)["_meta"]["hostvars"]
     assert [variables[name]["ansible_host"] for name in ("data-a1", "data-b1")] == addresses
-    assert variables["data-a1"]["site_network"] == network or "10.0.0.0/16"
+    assert variables["data-a1"]["site_network"] == (network or "10.0.0.0/16")
     assert variables["data-a1"]["ansible_user"] == user
     assert variables["data-a1"]["ansible_ssh_private_key_file"] == str(state / "id_ed25519")
     assert variables["data-a1"]["lab_name"] == lab

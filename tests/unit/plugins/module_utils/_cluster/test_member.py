@@ -151,8 +151,12 @@ def test_static_unit_that_nothing_starts_at_boot_is_detected(output: str, forgot
     assert parse_units(["a.service"], output)[0].forgotten is forgotten
 
 
-def test_running_units_pass_the_post_start_check() -> None:
+def test_post_start_check_reports_only_stopped_units_with_their_log(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(member, "last_words", lambda unit: f"log of {unit}")
     member.insist([UP, JOB])
+    with pytest.raises(Failed) as failure:
+        member.insist([DOWN, JOB])
+    assert str(failure.value) == "etcd.service was started and does not run: log of etcd.service"
 
 
 class Handler(BaseHTTPRequestHandler):
@@ -212,7 +216,8 @@ def test_probe_accepts_only_the_expected_status_codes(
     [({"user": "admin", "password": "gh:eim"}, ""), ({"user": "admin"}, "status 401"), ({}, "status 401")],
 )
 def test_probe_sends_basic_auth_credentials(server: ThreadingHTTPServer, login: dict[str, str], reason: str) -> None:
-    assert ask(Ready(f"{address(server)}/login", **login)).endswith(reason)
+    result = ask(Ready(f"{address(server)}/login", **login))
+    assert result.endswith(reason) if reason else result == ""
 
 
 def test_probe_reports_connection_refused_and_timeout() -> None:

@@ -116,16 +116,41 @@ EVERYTHING = ["logs", "orders-1", "orders-2"]
     ("restore_request", "cluster", "names", "with_global_state", "note"),
     [
         pytest.param(Wish(), Cluster("new"), EVERYTHING, True, "API keys are now", id="a new cluster"),
-        pytest.param(Wish(), Cluster("new", [*AUTOMATIC, ".security-7"]), EVERYTHING, True, "", id="with ILM history"),
+        pytest.param(
+            Wish(),
+            Cluster("new", [*AUTOMATIC, ".security-7"]),
+            EVERYTHING,
+            True,
+            "API keys are now",
+            id="with ILM history",
+        ),
         pytest.param(Wish(), Cluster("new", api_keys=True), EVERYTHING, False, "already has API keys", id="with keys"),
         pytest.param(Wish(), Cluster("new", ["logs"]), EVERYTHING[1:], False, "same names: logs", id="with an index"),
         pytest.param(Wish(), Cluster("lost"), EVERYTHING, False, "its own, newer ones", id="the same cluster, emptied"),
-        pytest.param(Wish(), Cluster("lost", ["logs", *AUTOMATIC]), EVERYTHING[1:], False, "", id="a running cluster"),
-        pytest.param(Wish(global_state="always"), Cluster("new", ["x"]), EVERYTHING, True, "", id="always"),
+        pytest.param(
+            Wish(),
+            Cluster("lost", ["logs", *AUTOMATIC]),
+            EVERYTHING[1:],
+            False,
+            "its own, newer ones",
+            id="a running cluster",
+        ),
+        pytest.param(
+            Wish(global_state="always"), Cluster("new", ["x"]), EVERYTHING, True, "API keys are now", id="always"
+        ),
         pytest.param(Wish(global_state="never"), Cluster("new"), EVERYTHING, False, "", id="never"),
         pytest.param(Wish(["orders-*"]), Cluster("new"), EVERYTHING[1:], False, "no lifecycle policy", id="by name"),
-        pytest.param(Wish(["*"]), Cluster("lost", AUTOMATIC), EVERYTHING, False, "", id="by a wide pattern"),
-        pytest.param(Wish(["logs"], "old-"), Cluster("lost", ["logs"]), ["logs"], False, "", id="with a prefix"),
+        pytest.param(
+            Wish(["*"]), Cluster("lost", AUTOMATIC), EVERYTHING, False, "no lifecycle policy", id="by a wide pattern"
+        ),
+        pytest.param(
+            Wish(["logs"], "old-"),
+            Cluster("lost", ["logs"]),
+            ["logs"],
+            False,
+            "no lifecycle policy",
+            id="with a prefix",
+        ),
     ],
 )
 def test_restore_plan_selects_indices_and_global_state(
@@ -133,7 +158,7 @@ def test_restore_plan_selects_indices_and_global_state(
 ) -> None:
     plan = restoring.plan(restore_request, SNAPSHOT, cluster)
     assert (plan.names, plan.whole, plan.detach) == (names, with_global_state, bool(restore_request.names))
-    assert note in " ".join(plan.notes)
+    assert note in " ".join(plan.notes) if note else not plan.notes
 
 
 @pytest.mark.parametrize(

@@ -58,12 +58,15 @@ def test_keys_not_listed_by_sshd_are_selected_for_removal() -> None:
     [
         ("nobody@10.77.1.11: Permission denied (publickey).", ""),
         ("Host key verification failed.", "Host key verification failed."),
-        ("ssh: connect to host 10.77.1.11 port 22: Connection refused", "Connection refused"),
+        (
+            "ssh: connect to host 10.77.1.11 port 22:\nConnection refused",
+            "ssh: connect to host 10.77.1.11 port 22: Connection refused",
+        ),
         ("", "ssh ended with 255"),
     ],
 )
 def test_host_key_is_verified_when_ssh_reports_permission_denied(stderr: str, expected: str) -> None:
-    assert judge(Done(255, "", stderr)).endswith(expected)
+    assert judge(Done(255, "", stderr)) == expected
 
 
 @pytest.mark.parametrize(

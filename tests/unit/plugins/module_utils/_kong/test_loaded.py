@@ -87,7 +87,7 @@ def test_load_times_out_when_kong_stays_busy() -> None:
     kong = Kong(*[FailedError("HTTP 429: busy", 429)] * 99)
     with pytest.raises(Failed, match="busy"):
         load(kong)
-    assert kong.posts < 40
+    assert 1 < kong.posts < 40
 
 
 def test_upstreams_not_reported_healthy_are_listed() -> None:

@@ -94,11 +94,11 @@ def test_locales_and_extensions_missing_on_members_are_reported() -> None:
 
 
 def test_settings_are_carried_over_unless_the_site_declares_them() -> None:
-    settings = {"work_mem": "64MB", "max_connections": "500", "TimeZone": "Europe/Berlin", **FACTS["settings"]}
+    settings = {**FACTS["settings"], "work_mem": "64MB", "max_connections": "500", "TimeZone": "Europe/Berlin"}
     kept = adopt.kept({**settings, "app.motto": "it's"}, {"MAX_CONNECTIONS": 200})
-    assert kept == {"work_mem": "64MB", "TimeZone": "Etc/UTC", "app.motto": "it's"}
+    assert kept == {"work_mem": "64MB", "TimeZone": "Europe/Berlin", "app.motto": "it's"}
     assert adopt.configuration(kept).splitlines()[1:] == [
-        "TimeZone = 'Etc/UTC'",
+        "TimeZone = 'Europe/Berlin'",
         "app.motto = 'it''s'",
         "work_mem = '64MB'",
     ]

@@ -186,7 +186,7 @@ def pgbackrest_info(*stores: tuple[int, list[tuple[int, int]]]) -> list[dict[str
         pytest.param(
             pgbackrest_info((0, [(77, 0), (88, 9)]), (0, [(88, 7)])),
             ["postgresql/88"],
-            "",
+            "1970-01-01 00:00",
             id="only the latest cluster",
         ),
     ],
@@ -196,4 +196,4 @@ def test_bootstrap_check_reports_backups_of_a_previous_cluster(
 ) -> None:
     losses = rules.left_behind(info)
     assert [loss.name for loss in losses] == names
-    assert message in "".join(loss.what for loss in losses)
+    assert message in "".join(loss.what for loss in losses) if message else not losses

@@ -233,7 +233,7 @@ def test_each_conflict_yields_one_finding_with_a_remedy(
 ) -> None:
     [row] = findings(**facts)
     assert (row.effect, row.what, row.loss) == (effect, description, loss)
-    assert remedy in row.way
+    assert remedy in row.way if remedy else not row.way
 
 
 @pytest.mark.parametrize(
