@@ -50,7 +50,10 @@ def test_verify_names_the_host_whose_delivery_has_stalled(logs: Logs) -> None:
         logs.lab.run(other, "systemctl reset-failed test-unrelated", check=False)
     assert done.returncode
     assert "log delivery has stalled" in done.stdout
-    assert [host for host in logs.hosts if host in done.stdout] == [stalled], done.stdout
+    assert f"collector: verification failed on {stalled}\n" in done.stdout
+    # The status table also lists the healthy hosts.
+    failures = done.stdout.partition("== Summary")[0] + done.stdout.partition("== Failures")[2]
+    assert [host for host in logs.hosts if host in failures] == [stalled], done.stdout
     assert "test-unrelated" not in done.stdout
 
 
