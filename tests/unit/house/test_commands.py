@@ -105,13 +105,14 @@ def test_make_forwards_tags_and_options(make: list[str], options: list[str]) -> 
 )
 def test_make_passes_strings_verbatim(text):
     words = shlex.split(run_by(["--old-file=venv", "logs", f"TEXT={text}", f"SERVICE={text}"]))
+    words += shlex.split(run_by(["--old-file=venv", "silence", "HOST=data-a1", f"WHY={text}"]))
     extra_vars = {
         name: value
         for word in words
         if word[0] == "{"
         for name, value in DataLoader().load(trust_as_template(word)).items()
     }
-    assert (extra_vars["logs_text"], extra_vars["logs_service"]) == (text, text)
+    assert (extra_vars["logs_text"], extra_vars["logs_service"], extra_vars["silence_why"]) == (text, text, text)
     assert not is_trusted_as_template(extra_vars["logs_text"])
 
 
