@@ -1,5 +1,5 @@
 ---
-# ansible-lint follows the checkout's own link in collections/ into itself without end, so it stays out.
+# collections/ is excluded: it contains a symlink to the checkout, which ansible-lint would follow endlessly.
 profile: production
 offline: true
 exclude_paths:

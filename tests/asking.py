@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Clients who ask web servers while a test does something to them."""
+"""HTTP clients that keep sending requests to web servers while a test disrupts them."""
 
 from __future__ import annotations
 
@@ -15,24 +15,24 @@ from contextlib import contextmanager
 
 @contextmanager
 def asked(hosts: Iterable[str], ask: Callable[[str], int]) -> Iterator[Counter[int | str]]:
-    """Clients who go on asking all hosts, and what each request came to: what `ask` returns, or why none came."""
-    found: Counter[int | str] = Counter()
-    over = threading.Event()
+    """Send requests to all hosts continuously, and count the outcomes: the result of `ask`, or the error message."""
+    outcomes: Counter[int | str] = Counter()
+    stopped = threading.Event()
 
     def client(host: str) -> None:
-        while not over.is_set():
+        while not stopped.is_set():
             try:
-                found[ask(host)] += 1
+                outcomes[ask(host)] += 1
             except (OSError, http.client.HTTPException) as error:
-                found[str(error)] += 1
+                outcomes[str(error)] += 1
             time.sleep(0.02)
 
     threads = [threading.Thread(target=client, args=(host,)) for host in hosts]
     for thread in threads:
         thread.start()
     try:
-        yield found
+        yield outcomes
     finally:
-        over.set()
+        stopped.set()
         for thread in threads:
             thread.join()

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A page as a person's browser shows it."""
+"""Render a page in a real browser and inspect the result."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ from tests.lab.machine import LabError, require
 
 OPTIONS = """--headless --disable-gpu --disable-quic --no-first-run --disable-background-networking
 --disable-component-update --disable-sync --hide-scrollbars --virtual-time-budget=5000""".split()
-#: What every chart has in colour (grids and axes are grey), and what the page has loaded.
+#: Counts the colored pixels of each chart (grids and axes are gray) and lists the resources that the page loaded.
 LOOK = """
 const coloured = canvas => {
   const {data} = canvas.getContext("2d").getImageData(0, 0, canvas.width, canvas.height);
@@ -49,26 +49,26 @@ setTimeout(() => {
 
 
 def browse(page: Path, *options: str) -> str:
-    """Open a file in Chromium, and return the document that came of it. Debian's package is installed if need be."""
+    """Open a file in Chromium and return the rendered DOM. Installs the Debian package if necessary."""
     try:
         require({"chromium": "chromium"})
     except LabError as error:
-        pytest.skip(f"no chromium here: {error}")
-    root = ["--no-sandbox"] if os.geteuid() == 0 else []  # it starts in no other way as root
+        pytest.skip(f"chromium is not available: {error}")
+    root = ["--no-sandbox"] if os.geteuid() == 0 else []  # Chromium requires this to start as root
     with TemporaryDirectory() as profile:
         argv = ["chromium", *OPTIONS, *root, f"--user-data-dir={profile}", *options, "--dump-dom", page.as_uri()]
         return subprocess.run(argv, capture_output=True, text=True, check=True, timeout=120).stdout
 
 
 def seen(page: Path) -> dict[str, Any]:
-    """What a person sees on a page of dashboards: {charts, heading, elements, loaded}.
+    """Return the rendered content of a dashboard page: {charts, heading, elements, loaded}.
 
-    The script that looks is one more that the page's policy allows; nothing else is changed.
+    The inspection script is added to the page's content security policy; nothing else is changed.
     """
     digest = base64.b64encode(hashlib.sha256(LOOK.encode()).digest()).decode()
     text = page.read_text(encoding="utf-8").replace("script-src ", f"script-src 'sha256-{digest}' ", 1)
-    with TemporaryDirectory() as place:
-        copy = Path(place, "page.html")
+    with TemporaryDirectory() as directory:
+        copy = Path(directory, "page.html")
         copy.write_text(f"{text}<script>{LOOK}</script>", encoding="utf-8")
-        found: dict[str, Any] = json.loads(unescape(re.sub("<[^>]*>", "", browse(copy))))
-    return found
+        content: dict[str, Any] = json.loads(unescape(re.sub("<[^>]*>", "", browse(copy))))
+    return content

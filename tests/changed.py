@@ -1,10 +1,10 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""List the scenarios and integration tests that a change concerns: ``python -m tests.changed HEAD~5``.
+"""List the scenarios and integration tests that a change affects: ``python -m tests.changed HEAD~5``.
 
-The change is everything since that commit, uncommitted files included. A test is concerned when a file that it uses has
-changed: of its services, of the services that these depend on, of the playbooks that it runs, or of their plugins.
+The change is everything since that commit, including uncommitted files. A test is affected if it uses a changed file:
+one that belongs to its services, their dependencies, the playbooks that it runs, or their plugins.
 """
 
 from __future__ import annotations
@@ -23,7 +23,7 @@ import yaml
 from tests import scenarios
 
 ROOT = Path(__file__).parents[1]
-#: What every scenario uses, whatever it tests.
+#: Paths that every scenario uses.
 SHARED = (
     ".config/molecule",
     "ansible.cfg",
@@ -35,13 +35,13 @@ SHARED = (
     "pyproject.toml",
     "tests/lab",
 )
-#: What every integration test uses.
+#: Paths that every integration test uses.
 SHARED_BY_INTEGRATION = ("ansible.cfg", "cli", "meta/runtime.yml", "pyproject.toml", "tests/integration/conftest.py")
-#: Files that belong together: a change of one is a change of all. Descriptors are read where their roles don't run.
+#: Files that count as one component. Descriptors are separate, because they are also read where their role never runs.
 TOGETHER = re.compile(
     r"(?!.*/meta/service\.yml$)(\.config/molecule|cli|(?:roles|molecule|inventories)/[^/]+|tests/lab)(?:/|$)"
 )
-#: Data, and the code that reads them.
+#: Data files, mapped to the code that reads them.
 READERS = {
     "artifacts.lock.yml": "plugins/plugin_utils/_artifacts/lock.py",
     "playbooks/parts/": "plugins/plugin_utils/_services/plays.py",
@@ -53,16 +53,16 @@ COLLECTION = "ansible_collections.holdfast.platform."
 
 @dataclass(frozen=True)
 class Concerned:
-    """Scenarios by name and integration tests by path, each with its reason: the changed file, and who uses it."""
+    """Affected scenarios (by name) and integration tests (by path), each with the changed file and its users."""
 
     scenarios: Mapping[str, str]
     integration: Mapping[str, str]
 
 
 def concerned(changed: Collection[str], files: Mapping[str, str]) -> Concerned:
-    """Return what a change concerns.
+    """Return the tests that a change affects.
 
-    changed: paths in the checkout, also of deleted files. files: the text of each file of the checkout.
+    changed: paths in the checkout, including deleted files. files: the content of each file in the checkout.
     """
     changes = {part(path): path for path in sorted(changed, reverse=True) if not path.endswith(".md")}
     parts: dict[str, list[str]] = {}
@@ -72,61 +72,61 @@ def concerned(changed: Collection[str], files: Mapping[str, str]) -> Concerned:
 
     @cache
     def used(name: str) -> tuple[str, ...]:
-        found = (part(other) for path in parts.get(name, ()) for other in uses(path, files))
-        return tuple(dict.fromkeys(other for other in found if other != name))
+        dependencies = (part(other) for path in parts.get(name, ()) for other in uses(path, files))
+        return tuple(dict.fromkeys(other for other in dependencies if other != name))
 
-    def why(test: str, *shared: str) -> str:
-        """The shortest path from a test to a changed file; empty when there is none."""
-        ways: list[tuple[str, ...]] = [(name,) for name in (test, *shared)]
-        seen = {name for way in ways for name in way}
-        for way in ways:
-            if way[0] in changes:
-                users = (name for name in way[1:] if name != test)
-                return ", used by ".join(filter(None, (changes[way[0]], ", ".join(users))))
-            new = [name for name in used(way[0]) if name not in seen]
+    def dependency_chain(test: str, *shared: str) -> str:
+        """Describe the shortest dependency chain from a test to a changed file; empty if there is none."""
+        chains: list[tuple[str, ...]] = [(name,) for name in (test, *shared)]
+        seen = {name for chain in chains for name in chain}
+        for chain in chains:
+            if chain[0] in changes:
+                users = (name for name in chain[1:] if name != test)
+                return ", used by ".join(filter(None, (changes[chain[0]], ", ".join(users))))
+            new = [name for name in used(chain[0]) if name not in seen]
             seen.update(new)
-            ways += [(name, *way) for name in new]
+            chains += [(name, *chain) for name in new]
         return ""
 
     def fixtures(test: str) -> list[str]:
-        """What an integration test uses without importing it: its directory, and the site that it deploys."""
+        """List a test's implicit dependencies: its directory and the site that it deploys."""
         directory = test.rpartition("/")[0]
-        beside = (
+        siblings = (
             [] if directory == "tests/integration" else [path for path in files if path.startswith(f"{directory}/")]
         )
         deploys = "playbooks/site.yml" in used(test)
         roles = [f"roles/{name}" for name in carried("inventories/lab/site.yml", files)] if deploys else []
-        return [*SHARED_BY_INTEGRATION, *(path for path in beside if "/test_" not in path), *roles]
+        return [*SHARED_BY_INTEGRATION, *(path for path in siblings if "/test_" not in path), *roles]
 
     names = sorted(path.split("/")[1] for path in files if re.fullmatch("molecule/[^/]+/converge.yml", path))
     tests = sorted(path for path in files if re.fullmatch(r"tests/integration/(.+/)?test_\w+\.py", path))
     return Concerned(
-        {name: reason for name in names if (reason := why(f"molecule/{name}", *SHARED))},
-        {test: reason for test in tests if (reason := why(test, *fixtures(test)))},
+        {name: reason for name in names if (reason := dependency_chain(f"molecule/{name}", *SHARED))},
+        {test: reason for test in tests if (reason := dependency_chain(test, *fixtures(test)))},
     )
 
 
 def part(path: str) -> str:
-    """Return what a file is a part of: a role, a scenario, an inventory, the lab, who reads it, or itself."""
+    """Return a file's component: a role, scenario, inventory, the lab, the code that reads it, or the file itself."""
     reader = next((reader for data, reader in READERS.items() if path.startswith(data)), None)
     together = TOGETHER.match(path)
     return reader or (together[1] if together else path)
 
 
 def uses(path: str, files: Mapping[str, str]) -> Iterator[str]:
-    """List the files that a file uses, or one of each role or inventory."""
+    """List a file's dependencies; a role or inventory is represented by one path."""
     text = files[path]
     if path.endswith(".py"):
         yield from imported(path, files)
-    if not path.startswith("plugins/"):  # their documentation names others
+    if not path.startswith("plugins/"):  # plugin documentation mentions other plugins
         for call, name, colon in re.findall(r"(\|\s*|\(\s*['\"])?holdfast\.platform\.(\w+)(:?)", text):
             kinds = ("action", "callback", "filter", "inventory", "lookup", "modules")
             yield from (file for kind in kinds if (file := f"plugins/{kind}/{name}.py") in files)
             if not call and not colon:
                 yield f"roles/{name}"
-    if path.startswith("roles/"):  # programs that a role lays down
-        programs = re.findall(r"/(_\w+/\w+\.py)", text)
-        yield from (file for name in programs if (file := f"plugins/module_utils/{name}") in files)
+    if path.startswith("roles/"):  # scripts that a role installs
+        scripts = re.findall(r"/(_\w+/\w+\.py)", text)
+        yield from (file for name in scripts if (file := f"plugins/module_utils/{name}") in files)
     if path.startswith(("molecule/", "tests/")):
         names = re.findall(r"""["'/](\w+)(?:\.yml)?(?=["'\s]|$)""", text)
         yield from (file for name in names if (file := f"playbooks/{name}.yml") in files)
@@ -137,8 +137,8 @@ def uses(path: str, files: Mapping[str, str]) -> Iterator[str]:
     if re.fullmatch("inventories/[^/]+/site.yml", path):
         yield from (f"roles/{name}/meta/service.yml" for name in carried(path, files))
     if re.fullmatch("molecule/[^/]+/converge.yml", path):
-        found = re.search(r"/inventories/(\w+)", files[path.replace("converge.yml", "molecule.yml")])
-        site = f"inventories/{found[1] if found else 'lab'}/site.yml"
+        inventory = re.search(r"/inventories/(\w+)", files[path.replace("converge.yml", "molecule.yml")])
+        site = f"inventories/{inventory[1] if inventory else 'lab'}/site.yml"
         yield site
         if "playbooks/site.yml" in text:
             yield from (f"roles/{name}" for name in carried(site, files))
@@ -170,42 +170,42 @@ def imported(path: str, files: Mapping[str, str]) -> Iterator[str]:
 
 def git(*words: str) -> list[str]:
     """Return the paths that git lists."""
-    said = subprocess.run(["git", *words], cwd=ROOT, capture_output=True, text=True, check=True).stdout
-    return [path for path in said.split("\0") if path]
+    output = subprocess.run(["git", *words], cwd=ROOT, capture_output=True, text=True, check=True).stdout
+    return [path for path in output.split("\0") if path]
 
 
 def since(commit: str) -> Concerned:
-    """Return what the change since a commit concerns. Raises LookupError for an unknown commit or a broken file."""
+    """Return the tests affected since a commit. Raises LookupError for an unknown commit or an invalid file."""
     try:
         new = git("ls-files", "-z", "--others", "--exclude-standard")
         changed = git("diff", "-z", "--name-only", "--no-renames", "--merge-base", commit, "--")
-        known = [path for path in (*git("ls-files", "-z"), *new) if (ROOT / path).is_file()]
-        files = {path: (ROOT / path).read_text(encoding="utf-8", errors="replace") for path in known}
+        paths = [path for path in (*git("ls-files", "-z"), *new) if (ROOT / path).is_file()]
+        files = {path: (ROOT / path).read_text(encoding="utf-8", errors="replace") for path in paths}
         return concerned({*changed, *new}, files)
     except subprocess.CalledProcessError as error:
         raise LookupError(f"revision {commit}: {error.stderr.strip()}") from error
     except (SyntaxError, yaml.YAMLError) as error:
-        raise LookupError(f"a file cannot be read: {error}") from error
+        raise LookupError(f"cannot parse a file: {error}") from error
 
 
-def explain(found: Concerned) -> Iterator[str]:
-    """Yield a line for each scenario, with its usual duration, and for each integration test; then the sum."""
-    known = scenarios.load()
-    minutes = {name: known[name].minutes for name in found.scenarios}
-    for name, reason in found.scenarios.items():
+def explain(selection: Concerned) -> Iterator[str]:
+    """Yield a line for each scenario, with its typical duration, and for each integration test, then the totals."""
+    catalog = scenarios.load()
+    minutes = {name: catalog[name].minutes for name in selection.scenarios}
+    for name, reason in selection.scenarios.items():
         yield f"scenario {name} ({f'{minutes[name]} min' if minutes[name] else 'not measured'}): {reason}"
-    for test, reason in found.integration.items():
+    for test, reason in selection.integration.items():
         yield f"{test}: {reason}"
     unmeasured = [name for name in minutes if not minutes[name]]
     yield (
         f"{len(minutes)} scenarios, {sum(filter(None, minutes.values()))} min"
         + (f" without the {len(unmeasured)} that are not measured" if unmeasured else "")
-        + f"; {len(found.integration)} files of integration tests"
+        + f"; {len(selection.integration)} files of integration tests"
     )
 
 
 def main(commit: str) -> int:
-    """Print what a change concerns, without running anything."""
+    """Print the tests that a change affects, without running them."""
     try:
         print(*explain(since(commit)), sep="\n")
     except LookupError as error:

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Operate a lab with the `holdfast` command, and write to its services meanwhile."""
+"""Operate a lab with the `holdfast` command while writing to its services."""
 
 from __future__ import annotations
 
@@ -28,24 +28,24 @@ class Holdfast:
         return self.lab.command(PROGRAMS / "holdfast", "--site", self.lab.site, *arguments, COLUMNS="80")
 
     def __call__(self, *arguments: str, code: int = 0) -> str:
-        """Return all that a command printed. It has to exit with code."""
-        done = self.run(*arguments)
-        assert done.returncode == code, f"{done.stdout}\n{done.stderr}"
-        return done.stdout + done.stderr
+        """Run a command, assert that it exits with `code`, and return its output."""
+        result = self.run(*arguments)
+        assert result.returncode == code, f"{result.stdout}\n{result.stderr}"
+        return result.stdout + result.stderr
 
     def json(self, *arguments: str) -> Any:
-        done = self.run(*arguments, "--json")
-        assert done.stdout, done.stderr
-        return json.loads(done.stdout)
+        result = self.run(*arguments, "--json")
+        assert result.stdout, result.stderr
+        return json.loads(result.stdout)
 
     def services(self) -> dict[str, Any]:
-        return {one["name"]: one for one in self.json("status")["services"]}
+        return {service["name"]: service for service in self.json("status")["services"]}
 
     def await_healthy(self, seconds: float = 420) -> None:
-        """Wait for the services. Alerts may go on firing: the lab has no pager to deliver them to."""
-        end = time.monotonic() + seconds
-        while unhealthy := [one for one in self.services().values() if one["state"] != "healthy"]:
-            assert time.monotonic() < end, unhealthy
+        """Wait until all services are healthy. Alerts may keep firing: the lab has no pager to deliver them to."""
+        deadline = time.monotonic() + seconds
+        while unhealthy := [service for service in self.services().values() if service["state"] != "healthy"]:
+            assert time.monotonic() < deadline, unhealthy
             time.sleep(10)  # a status costs the lab several seconds of CPU
 
     def boots(self) -> dict[str, int]:
@@ -57,9 +57,9 @@ class Holdfast:
 
 @contextmanager
 def losing_nothing(lab: RunningLab, names: list[str], host: str = "app-c1") -> Iterator[list[str]]:
-    """Write to each service all the while. Afterwards each member has every acknowledged write.
+    """Write to each service continuously, then assert that each member has every acknowledged write.
 
-    The list then has a line for each service, with the number of writes and the longest pause between two.
+    On exit, the yielded list has a line for each service with the number of writes and the longest pause between two.
     """
     run, lines, journals = f"{time.time_ns():x}", [], []
     with ExitStack() as stack:
@@ -69,7 +69,7 @@ def losing_nothing(lab: RunningLab, names: list[str], host: str = "app-c1") -> I
             settings = service.prepare(host, run)
             journals.append((service, stack.enter_context(writing(ledger, service.client, settings, name))))
         time.sleep(3)
-        begun = time.monotonic()
+        started = time.monotonic()
         yield lines
         ended = time.monotonic()
         time.sleep(5)
@@ -77,9 +77,9 @@ def losing_nothing(lab: RunningLab, names: list[str], host: str = "app-c1") -> I
         assert await_sync(service, 240) == ""
         acknowledged = [entry for entry in entries if entry.outcome == "acknowledged"]
         times = sorted(entry.ended for entry in acknowledged)
-        assert times[0] < begun < ended < times[-1], f"{service.name} was not written to throughout"
+        assert times[0] < started < ended < times[-1], f"{service.name} was not written to throughout"
         present = service.present(run)
-        lost = {member: {entry.number for entry in acknowledged} - set(held) for member, held in present.items()}
+        lost = {member: {entry.number for entry in acknowledged} - set(stored) for member, stored in present.items()}
         assert present
         assert not any(lost.values()), f"{service.name} lost {lost}"
         pause = max(later - earlier for earlier, later in pairwise(times))

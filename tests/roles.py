@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What a role makes of an inventory: its own defaults, variables and templates in a play, without its tasks."""
+"""Evaluate a role's defaults, variables and templates against an inventory, without running its tasks."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ import yaml
 
 ROOT = Path(__file__).parents[1]
 
-#: One host for each zone, with the services that are asked for.
+#: Base of a site with one host per zone; `site` adds the hosts and their services.
 SITE: dict[str, Any] = {
     "plugin": "holdfast.platform.site",
     "name": "north",
@@ -31,7 +31,7 @@ SITE: dict[str, Any] = {
 
 
 def site(*services: str) -> dict[str, Any]:
-    """A site of three hosts, db1 to db3, that carry the services."""
+    """Return a site with three hosts, db1 to db3, that run the services."""
     hosts = [
         {"name": f"db{number}", "zone": zone, "address": f"10.0.{number}.11"} for number, zone in enumerate("abc", 1)
     ]
@@ -43,7 +43,7 @@ def shown(
 ) -> dict[str, Any]:
     """Evaluate expressions, or templates of the role (a path below `templates`), on the inventory's first host.
 
-    variables: of all hosts, as in group_vars/all. Returns the value of each, or the text of its error.
+    variables: set for all hosts, as in group_vars/all. Returns each value, or its error message.
     """
     home = directory / "inventory"
     (home / "group_vars").mkdir(parents=True, exist_ok=True)
@@ -85,16 +85,16 @@ def shown(
         text=True,
         check=False,
     )
-    answers = {}
+    results = {}
     for part in run.stdout.split("\nTASK [")[1:]:
         task = part.partition("]")[0].partition(" : ")[2]
-        answers[task] = json.loads(part[part.index("{") : part.rindex("}") + 1])["msg"]
-    assert answers.keys() == shows.keys(), run.stdout + run.stderr
-    return answers
+        results[task] = json.loads(part[part.index("{") : part.rindex("}") + 1])["msg"]
+    assert results.keys() == shows.keys(), run.stdout + run.stderr
+    return results
 
 
 def program(path: str) -> ModuleType:
-    """A program that a role lays down on hosts, as a module. path: below `roles`."""
+    """Import a script that a role installs on hosts. path: relative to `roles`."""
     loader = SourceFileLoader(Path(path).name.replace("-", "_"), str(ROOT / "roles" / path))
     spec = spec_from_loader(loader.name, loader)
     assert spec is not None

@@ -3,9 +3,9 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Run ``ansible-test sanity`` on an export of the checkout, without containers: ``python -m tests.sanity [test ...]``.
 
-ansible-test refuses a checkout whose collection is a link to its own root, so it gets a copy of what version control
-knows, below ``.cache/sanity``. Everything it installs stays there too (it gets that directory as its home), which
-makes the next run quick and leaves nothing behind.
+ansible-test rejects a checkout whose collection is a symlink to its own root, so it runs on a copy of the versioned
+files in ``.cache/sanity``. That directory also serves as its home, so everything it installs stays there. This speeds
+up the next run and leaves nothing behind elsewhere.
 """
 
 from __future__ import annotations
@@ -25,22 +25,22 @@ ROOT = Path(__file__).parents[1]
 CACHE = ROOT / ".cache" / "sanity"
 HOME = CACHE / "home"
 EXPORT = CACHE / "ansible_collections" / "holdfast" / "platform"
-# Not part of the archive: ruff checks it.
+# Not part of the archive; ruff checks these.
 NOT_SHIPPED = (".github/", "cli/", "collections/", "docs/sphinx/", "molecule/", "tests/")
-# What is not held against us, with reasons. ansible-test wants one such file for each version of core.
+# Ignored findings, with reasons. ansible-test expects one such file for each ansible-core version.
 IGNORED = ROOT / "tests" / "sanity-ignore.txt"
 
-# Each with the named thing that is missing on a machine without containers.
+# Tests whose prerequisite may be missing on a machine without containers.
 SKIPPED = {
     "pslint": "needs PowerShell, and the collection has none",
-    "shellcheck": "needs the program shellcheck",
+    "shellcheck": "needs the shellcheck executable",
 }
 
 # The versions that the supported cores run on, controllers and managed hosts: https://docs.ansible.com, support matrix.
 PYTHONS = ("3.9", "3.10", "3.11", "3.12", "3.13", "3.14")
 
-# ansible-test fetches the script that installs pip from a site of its own; Python brings the same along. Where
-# plugins are loaded, what every controller of ours has comes with it: a collection has no way to ask for that.
+# ansible-test downloads its pip bootstrap script from its own site; ensurepip does the same job. Environments that load
+# plugins also get the libraries that every Holdfast controller has, because a collection cannot request them.
 BOOTSTRAP = f"""
 import subprocess
 import sys
@@ -53,39 +53,39 @@ if "sanity.import.plugin" in sys.prefix or "sanity.ansible-doc" in sys.prefix:
 
 
 def export() -> None:
-    """Bring the copy up to date: a repository of its own, since ansible-test asks git which files there are."""
+    """Refresh the copy. It is a separate Git repository, because ansible-test lists its files with git."""
     listed = subprocess.run(
         ["git", "ls-files", "-z", "--cached", "--others", "--exclude-standard"],
         cwd=ROOT,
         check=True,
         capture_output=True,
     ).stdout.decode()
-    wanted = {Path(name) for name in listed.split("\0") if name and not name.startswith(NOT_SHIPPED)}
+    shipped = {Path(name) for name in listed.split("\0") if name and not name.startswith(NOT_SHIPPED)}
     for old in EXPORT.iterdir() if EXPORT.exists() else []:
         if old.is_dir():
             shutil.rmtree(old)
         else:
             old.unlink()
-    for path in sorted(path for path in wanted if (ROOT / path).is_file()):
+    for path in sorted(path for path in shipped if (ROOT / path).is_file()):
         (EXPORT / path).parent.mkdir(parents=True, exist_ok=True)
         shutil.copy2(ROOT / path, EXPORT / path, follow_symlinks=False)
     subprocess.run(["git", "init", "--quiet"], cwd=EXPORT, check=True)
     core = ".".join(metadata.version("ansible-core").split(".")[:2])
     (EXPORT / "tests/sanity").mkdir(parents=True)
-    names = [f"{path} pylint:disallowed-name" for path in sorted(wanted) if path.suffix == ".py" and throws_away(path)]
+    names = [f"{path} pylint:disallowed-name" for path in sorted(shipped) if path.suffix == ".py" and throws_away(path)]
     text = "\n".join([IGNORED.read_text(encoding="utf-8").rstrip(), *names, ""])
     (EXPORT / f"tests/sanity/ignore-{core}.txt").write_text(text, encoding="utf-8")
 
 
 def throws_away(path: Path) -> bool:
-    """Tell whether a file calls a value that it doesn't need `_`; ansible-test keeps that name for gettext."""
+    """Return whether a file assigns unused values to `_`, a name that ansible-test reserves for gettext."""
     tree = ast.parse((ROOT / path).read_text(encoding="utf-8"))
     names = (node for node in ast.walk(tree) if isinstance(node, ast.Name))
     return any(name.id == "_" and isinstance(name.ctx, ast.Store) for name in names)
 
 
 def prepare_home() -> None:
-    """Give ansible-test a home of its own, with the bootstrap script and the user's package index."""
+    """Create a separate home for ansible-test, with the bootstrap script and the user's pip configuration."""
     downloads = HOME / ".ansible" / "test" / "cache"
     downloads.mkdir(parents=True, exist_ok=True)
     source = (Path(ansible_test.__file__).parent / "_internal" / "python_requirements.py").read_text(encoding="utf-8")
@@ -99,32 +99,34 @@ def prepare_home() -> None:
 
 
 def ask_the_index() -> None:
-    """Let the package index serve what ansible-test fetches as a commit from elsewhere: a release will do."""
+    """Make ansible-test install releases from the package index instead of commits from other URLs."""
     for path in (Path(ansible_test.__file__).parent / "_data/requirements").glob("sanity.*.txt"):
         text = path.read_text(encoding="utf-8")
-        served = re.sub(r"(?m)^([\w-]+) *@ *https://.*$", r"\1", text)
-        if served != text:
-            path.unlink()  # copies of this environment by hard links keep theirs
-            path.write_text(served, encoding="utf-8")
+        patched = re.sub(r"(?m)^([\w-]+) *@ *https://.*$", r"\1", text)
+        if patched != text:
+            path.unlink()  # do not modify hard-linked copies of this environment
+            path.write_text(patched, encoding="utf-8")
 
 
 def interpreters() -> Path:
-    """Link Pythons of this machine into one directory; shims on PATH may have nothing behind them.
+    """Symlink this machine's Python interpreters into one directory, because shims on PATH may be broken.
 
-    All versions for `make test-full`; otherwise the oldest, beside that of this environment.
+    Links all versions for `make test-full`; otherwise only the oldest, in addition to this environment's.
     """
     directory = CACHE / "bin"
     shutil.rmtree(directory, ignore_errors=True)
     directory.mkdir(parents=True)
     for version in PYTHONS if os.environ.get("HOLDFAST_TEST_FULL") else PYTHONS[:1]:
-        found = subprocess.run([ROOT / "tests/venv.sh", "python", version], capture_output=True, text=True, check=False)
-        if found.returncode == 0:
-            (directory / f"python{version}").symlink_to(found.stdout.strip())
+        result = subprocess.run(
+            [ROOT / "tests/venv.sh", "python", version], capture_output=True, text=True, check=False
+        )
+        if result.returncode == 0:
+            (directory / f"python{version}").symlink_to(result.stdout.strip())
     return directory
 
 
 def real_directories() -> list[str]:
-    """List PATH without directories of shims, which answer for versions that aren't there."""
+    """List PATH without shim directories, which also contain versions that are not installed."""
     return [directory for directory in os.get_exec_path() if Path(directory).name != "shims"]
 
 
@@ -133,24 +135,24 @@ def main(tests: list[str]) -> int:
     export()
     prepare_home()
     ask_the_index()
-    skipped = {} if tests else {name: why for name, why in SKIPPED.items() if not shutil.which(name)}
+    skipped = {} if tests else {name: reason_text for name, reason_text in SKIPPED.items() if not shutil.which(name)}
     options = [f"--test={name}" for name in tests] + [f"--skip-test={name}" for name in skipped]
     environment = os.environ | {
         "HOME": str(HOME),
         "PATH": ":".join(map(str, (Path(sys.executable).parent, interpreters(), *real_directories()))),
     }
-    done = subprocess.run(
+    result = subprocess.run(
         [str(Path(sys.executable).parent / "ansible-test"), "sanity", "--color", "no", *options],
         cwd=EXPORT,
         env=environment,
         check=False,
     )
-    reasons = [f"{name} {why}" for name, why in skipped.items()]
+    reasons = [f"{name} {reason_text}" for name, reason_text in skipped.items()]
     if reports := os.environ.get("HOLDFAST_REPORTS"):
         Path(reports, "skipped.txt").write_text("\n\n".join(reasons), encoding="utf-8")
     else:
         print(*(f"SKIPPED: {reason}" for reason in reasons), sep="\n")
-    return done.returncode
+    return result.returncode
 
 
 if __name__ == "__main__":

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The Molecule scenarios of this checkout, with what molecule/scenarios.yml says of each."""
+"""The Molecule scenarios of this checkout, with their settings from molecule/scenarios.yml."""
 
 from __future__ import annotations
 
@@ -26,7 +26,7 @@ class Scenario:
     vendor: str = ""
 
     def missing(self) -> str:
-        """Say why this machine cannot run the scenario; empty when it can."""
+        """Return why this machine cannot run the scenario, or an empty string if it can."""
         reason = vendor.lacking(self.vendor) if self.vendor else ""
         return f"{self.vendor}: {reason}" if reason else ""
 
@@ -36,7 +36,7 @@ def _declared() -> dict:
 
 
 def load() -> dict[str, Scenario]:
-    """Return all scenarios by name. One that needs nothing special works without an entry."""
+    """Return all scenarios by name. A scenario without special requirements needs no entry."""
     declared = _declared()["scenarios"]
     names = sorted(path.parent.name for path in MOLECULE.glob("*/converge.yml"))
     return {name: Scenario(name, **declared.get(name, {})) for name in names}
@@ -45,7 +45,7 @@ def load() -> dict[str, Scenario]:
 def select(names: Sequence[str]) -> list[Scenario]:
     """Return the named scenarios, with aliases expanded. Raises LookupError for an unknown name."""
     known, aliases = load(), _declared()["aliases"]
-    expanded = dict.fromkeys(one for name in names for one in aliases.get(name, [name]))
+    expanded = dict.fromkeys(target for name in names for target in aliases.get(name, [name]))
     if unknown := [name for name in expanded if name not in known]:
         raise LookupError(f"SCENARIO={unknown[0]} is unknown; known: {', '.join(sorted({*known, *aliases}))}")
     return [known[name] for name in expanded]

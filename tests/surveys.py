@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What the hosts of a made-up site report, for the tests of the status and of rollout plans."""
+"""Host reports of a fictitious site, for the tests of the status and of rollout plans."""
 
 from __future__ import annotations
 
@@ -31,8 +31,8 @@ def host(zone: str, error: str = "", more: dict[str, Any] | None = None, **membe
 
 
 def carriers(survey: dict[str, Any]) -> dict[str, list[str]]:
-    found: dict[str, list[str]] = {}
-    for name, one in survey.items():
-        for service in one["expected"]:
-            found.setdefault(service, []).append(name)
-    return found
+    hosts: dict[str, list[str]] = {}
+    for name, report in survey.items():
+        for service in report["expected"]:
+            hosts.setdefault(service, []).append(name)
+    return hosts

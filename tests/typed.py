@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The commands that the docs let people type, and what `holdfast` and `make` run for them."""
+"""The commands shown in the docs, and the commands that `holdfast` and `make` run for them."""
 
 from __future__ import annotations
 
@@ -28,22 +28,22 @@ NEED_AN_OPTION = {"drain", "reboot", "rotate", "silence", "undrain", "unsilence"
 
 
 def typed(path: Path) -> list[list[str]]:
-    """The commands of a page that can be typed as they stand, word by word. Those with `...`, `<x>` or `[x]` can't."""
+    """Return a page's runnable commands as argument lists, skipping those with `...`, `<x>` or `[x]` placeholders."""
     parts = path.read_text(encoding="utf-8").replace("\\\n", " ").split("```")
     lines = re.findall(r"`((?:holdfast|make|ansible-playbook) [^`]+)`", "".join(parts[::2]))
     lines += re.findall(r"(?:^ *|\$ |&& )((?:holdfast|make|ansible-playbook) .+)", "\n".join(parts[1::2]), re.MULTILINE)
-    found = []
+    commands = []
     for line in lines:
         if not re.search(
             r"\.\.\.|<\w+>|\[\w+=|^make ssh|^holdfast (@|lab$)|^holdfast.* (COMMAND|DIRECTORY|SERVICE)\b", line
         ):
             words = shlex.split(line, comments=True)
-            found.append(list(takewhile(lambda word: word not in ("&&", ">", "|", "\\|"), words)))
-    return found
+            commands.append(list(takewhile(lambda word: word not in ("&&", ">", "|", "\\|"), words)))
+    return commands
 
 
 def resolved(words: list[str]) -> tuple[str, click.Command, list[str]]:
-    """The command that these arguments of `holdfast` select: its name (`backup list`), itself, and its arguments."""
+    """Resolve `holdfast` arguments to the command's name (such as `backup list`), the command and its arguments."""
     names = list[str]()
     command: click.Command = holdfast
     while isinstance(command, Group):
@@ -55,13 +55,13 @@ def resolved(words: list[str]) -> tuple[str, click.Command, list[str]]:
 
 
 def only_named(words: list[str]) -> bool:
-    """Whether a page merely names a command of `holdfast`, without the argument that it needs."""
+    """Return whether a page only mentions a `holdfast` command, without its required argument."""
     name, command, arguments = resolved(words)
     return not arguments and (name in NEED_AN_OPTION or any(parameter.required for parameter in command.params))
 
 
 def made(make: list[str]) -> str:
-    """What `make` would run."""
+    """Return the commands that `make` would run."""
     return _dry_run(*make)
 
 
@@ -71,15 +71,15 @@ def _dry_run(*make: str) -> str:
 
 
 def shown(words: list[str]) -> str:
-    """The call of ansible-playbook that `holdfast` would run with these arguments."""
+    """Return the ansible-playbook command line that `holdfast` would run with these arguments."""
     with chdir(ROOT):
-        done = CliRunner().invoke(holdfast, ["--show-command", *words], catch_exceptions=False)
-    assert done.exit_code == 0, f"holdfast {shlex.join(words)}: {done.output}"
-    return "".join(done.stdout.partition("ansible-playbook")[1:]).strip()
+        result = CliRunner().invoke(holdfast, ["--show-command", *words], catch_exceptions=False)
+    assert result.exit_code == 0, f"holdfast {shlex.join(words)}: {result.output}"
+    return "".join(result.stdout.partition("ansible-playbook")[1:]).strip()
 
 
 def run_by(make: list[str]) -> str:
-    """The last call of ansible-playbook that `make` would run; empty where it runs none."""
+    """Return the last ansible-playbook command line that `make` would run, or an empty string if there is none."""
     _, called, rest = made(make).rpartition("bin/holdfast ")
     if not called:
         return ""

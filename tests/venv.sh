@@ -3,19 +3,19 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 #
-# Makes a virtual environment from pyproject.toml, with the Pythons of this machine and nothing but PyPI.
-#   tests/venv.sh pythons              the versions that this machine has, newest first
-#   tests/venv.sh python 3.x           the interpreter of a version; fails when there is none
-#   tests/venv.sh make DIR GROUP [3.x] DIR, with a dependency group, for a version (default: the newest)
-# At once when it is there already: a stamp in it says what it was made from.
+# Creates a virtual environment from pyproject.toml, using only this machine's Python interpreters and PyPI.
+#   tests/venv.sh pythons              list the installed versions, newest first
+#   tests/venv.sh python 3.x           print the interpreter of a version; fails if there is none
+#   tests/venv.sh make DIR GROUP [3.x] create DIR with a dependency group, for a version (default: the newest)
+# Returns immediately if the environment is up to date: a stamp file in it records its inputs.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 versions=(3.13 3.12 3.11)
-# Python is the machine's, not that of the environment which this makes.
+# Use the machine's Python, not the one in the environment being created.
 PATH=${PATH//"$PWD/.venv/bin:"/}
 export UV_PYTHON_DOWNLOADS=never UV_NATIVE_TLS=1 UV_LINK_MODE=${UV_LINK_MODE:-hardlink}
 
-# The interpreter of a version, if this machine has one that runs (a shim of pyenv may have nothing behind it).
+# Print the interpreter of a version, if this machine has a working one (a pyenv shim may be broken).
 python_of() {
     local candidate
     for candidate in "$HOME/.pyenv/versions/$1."*/bin/python3 "$(command -v "python$1" || true)" /usr/bin/python3; do
@@ -41,7 +41,7 @@ newest() {
     echo "${found[0]:-}"
 }
 
-# uv from PyPI, in a virtual environment of its own.
+# Run uv, installed from PyPI into its own virtual environment.
 uv() {
     if ! .cache/uv/bin/uv --version > /dev/null 2>&1; then
         local python
@@ -59,8 +59,8 @@ uv() {
     .cache/uv/bin/uv "$@"
 }
 
-# The command `holdfast` of the checkout that the environment is in. An editable install would record an absolute path,
-# and a copy of the environment in another checkout would run this one's code.
+# Write a `holdfast` launcher for the checkout that contains the environment. An editable install would record an absolute
+# path, so a copy of the environment in another checkout would run this checkout's code.
 launcher() {
     rm -f "$1/bin/holdfast"
     cat > "$1/bin/holdfast" << 'END'
@@ -93,15 +93,15 @@ make_venv() {
     exec 9> .cache/venv.lock
     flock 9
     if fresh; then return; fi
-    echo "making $directory: $group on Python $version" >&2
+    echo "creating $directory: $group on Python $version" >&2
     if [ "$(cut -d ' ' -f 1 "$directory/.stamp" 2> /dev/null)" != "$python" ]; then
         uv venv --quiet --clear --relocatable -p "$python" "$directory"
     fi
-    rm -f "$directory/.stamp"  # its copies by hard links keep theirs
+    rm -f "$directory/.stamp"  # do not modify the stamp of hard-linked copies
     VIRTUAL_ENV=$directory uv pip install --quiet --exact --group "$group"
     if [ "$group" = dev ]; then launcher "$directory"; fi
-    # Where PYTHONDONTWRITEBYTECODE is set, every start of Ansible would compile itself anew. The collections that come
-    # with it are four fifths of the files, and hardly any is loaded. A file that doesn't compile fails where it is used.
+    # Precompile, or Ansible would be recompiled at every start when PYTHONDONTWRITEBYTECODE is set. Skip the bundled
+    # collections: they are 80% of the files and rarely loaded. A file that does not compile fails when it is imported.
     "$directory/bin/python" -m compileall -q -j 0 -x '/ansible_collections/' "$directory/lib" > /dev/null || true
     echo "$stamp" > "$directory/.stamp"
 }

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""How the tests wait for what real hosts need time for."""
+"""Polling helper for tests against real hosts."""
 
 from __future__ import annotations
 
@@ -14,11 +14,11 @@ from tests.lab.machine import LabError
 
 
 def eventually(check: Callable[[], Any], seconds: float, what: str, pause: float = 1) -> Any:
-    """Wait until check gives something true, and return it. That a host or a cluster has no answer yet is no answer.
+    """Poll until `check` returns a truthy value, and return it. Errors from a host or cluster count as not ready.
 
-    Raises AssertionError with the last reason after so many seconds. pause: seconds between two looks.
+    Raises AssertionError with the last error after `seconds`. pause: seconds between attempts.
     """
-    end = time.monotonic() + seconds
+    deadline = time.monotonic() + seconds
     while True:
         reason: object = ""
         try:
@@ -26,5 +26,5 @@ def eventually(check: Callable[[], Any], seconds: float, what: str, pause: float
                 return result
         except (LabError, LookupError, StopIteration, AssertionError, subprocess.SubprocessError) as error:
             reason = error
-        assert time.monotonic() < end, f"not within {seconds} s: {what} {reason}"
+        assert time.monotonic() < deadline, f"timed out after {seconds} s waiting until: {what} {reason}"
         time.sleep(pause)

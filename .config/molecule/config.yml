@@ -1,6 +1,6 @@
 ---
-# What all scenarios share. Their hosts are a lab of their own, which `make` names `molecule`; its inventory is inventories/lab.
-prerun: false                    # it would install a copy of this collection, first on the path
+# Settings shared by all scenarios. They run on a dedicated lab, which `make` names `molecule`, with the inventory inventories/lab.
+prerun: false                    # prerun would install a copy of this collection that shadows the checkout
 shared_state: true               # the scenario `default` owns create and destroy
 ansible:
   executor:
@@ -16,8 +16,8 @@ ansible:
   playbooks:
     prepare: ../shared/fresh.yml
 scenario:
-  # `idempotence` reads the recap of Ansible's own callback; shared/unchanged.yml reads the figures of ours instead,
-  # and `check` in molecule asserts nothing, so that shared/unchanged_in_check_mode.yml does.
+  # `idempotence` parses the recap of Ansible's default callback, so shared/unchanged.yml checks our callback's statistics instead.
+  # Molecule's `check` step asserts nothing, so shared/unchanged_in_check_mode.yml makes the assertions.
   test_sequence:
     - create
     - prepare

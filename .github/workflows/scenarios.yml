@@ -27,7 +27,7 @@ jobs:
     needs: list
     name: ${{ matrix.scenario }}
     runs-on: [self-hosted, debian]
-    timeout-minutes: 120     # with builds, on a machine whose mirror is empty
+    timeout-minutes: 120     # includes the builds on a machine with an empty mirror
     strategy:
       fail-fast: false
       matrix:

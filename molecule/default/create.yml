@@ -1,5 +1,5 @@
 ---
-# Molecule runs this without the scenario's settings, so the site is not known here. `prepare` creates the hosts: shared/fresh.yml.
+# Molecule runs this without the scenario's settings, so the site is unknown here. `prepare` creates the hosts: see shared/fresh.yml.
 - name: Create
   hosts: localhost
   connection: local

@@ -1,5 +1,5 @@
 ---
-# Every scenario starts on empty hosts, on a site without secrets.
+# Every scenario starts with fresh hosts and no secrets.
 - name: Remove the lab
   ansible.builtin.import_playbook: ../default/destroy.yml
 

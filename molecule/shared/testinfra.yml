@@ -1,9 +1,9 @@
 ---
 # Runs pytest against the scenario's hosts.
-#   testinfra_directory  `tests` (the default), which change nothing, or another directory of the scenario
-#   testinfra_scenarios  take that directory from these scenarios instead of the current one
-#   testinfra_site       take it from the scenario of every service that the site has
-#   testinfra_marks      a pytest expression; by default all tests, and those marked `full` only in `make test-full`
+#   testinfra_directory  `tests` (the default; read-only tests) or another directory of the scenario
+#   testinfra_scenarios  use that directory from these scenarios instead of the current one
+#   testinfra_site       use that directory from the scenario of each service in the site
+#   testinfra_marks      a pytest marker expression; by default all tests, with those marked `full` only in `make test-full`
 - name: Testinfra
   hosts: localhost
   connection: local
@@ -17,7 +17,7 @@
     testinfra_paths: >-
       {{ [testinfra_root ~ '/molecule'] | product(testinfra_services, [testinfra_directory | default('tests')]) | map('join', '/') | select('exists') }}
   tasks:
-    # Under `make test` the JUnit file decides, so that a failed test does not keep the later steps from running.
+    # Under `make test`, the JUnit file determines the result, so a failed test does not prevent later steps from running.
     - name: Run the tests
       ansible.builtin.command:
         argv: >-
@@ -28,7 +28,7 @@
               + testinfra_paths }}
         chdir: "{{ testinfra_root }}"
       environment:
-        ANSIBLE_CALLBACKS_ENABLED: ""     # a run that fails inside a test is for the test to judge
+        ANSIBLE_CALLBACKS_ENABLED: ""     # a test decides for itself whether a failed playbook run is an error
       changed_when: false
       failed_when: testinfra_run.rc != 0 and not (testinfra_run.rc == 1 and testinfra_written | length > 0)
       register: testinfra_run

@@ -1,6 +1,6 @@
 ---
-# Converges again: nothing may change, and no service may cost more than its budget of round trips.
-- name: Change nothing
+# Converges again and asserts that nothing changes and that each service stays within its round-trip budget.
+- name: Check idempotence
   hosts: localhost
   connection: local
   gather_facts: false

@@ -1,11 +1,11 @@
 ---
-# Check mode on converged hosts: it may not announce a change that a run would not make.
-- name: Announce nothing
+# Check mode on converged hosts must not report changes that a real run would not make.
+- name: Verify that check mode reports no changes
   hosts: localhost
   connection: local
   gather_facts: false
   tasks:
-    - name: Check again
+    - name: Converge again in check mode
       ansible.builtin.include_tasks: tasks/unchanged.yml
       vars:
         unchanged_options: [--check, --diff]

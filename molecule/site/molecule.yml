@@ -1,5 +1,5 @@
 ---
-# The site `full`: check mode on empty hosts and on deployed ones, and the read-only tests of each of its services.
+# The site `full`: check mode on fresh and on deployed hosts, and the read-only tests of each service.
 scenario:
   name: site
   test_sequence: [create, prepare, check, converge, side_effect, verify, destroy]

@@ -1,5 +1,5 @@
 ---
-# The default lab end to end, for `make test`: check mode on empty hosts, deploy, 0 changed, verify, then a restore, the loss of the leader's zone
-# under writes, and a rotation.
+# End-to-end test of the default lab, for `make test`: check mode on fresh hosts, deploy, 0 changed, verify, then a restore, the loss of the
+# leader's zone under write load, and a rotation.
 scenario:
   name: smoke

@@ -57,7 +57,7 @@ def write_role(role: Path) -> None:
 def play(directory: Path, what: str, host: str) -> float:
     """Run one play and return its duration in seconds. Exit if it fails, or changes anything after the warm-up."""
     role = {"name": "bench", "tasks_from": what}
-    tasks = [{"name": "Do it", "ansible.builtin.import_role": role, "vars": {"ports": [80, 443]}}]
+    tasks = [{"name": "Run the benchmark tasks", "ansible.builtin.import_role": role, "vars": {"ports": [80, 443]}}]
     playbook = directory / f"{what}.yml"
     playbook.write_text(yaml.safe_dump([{"hosts": host, "gather_facts": False, "become": True, "tasks": tasks}]))
     environment = os.environ | {
@@ -77,7 +77,7 @@ def play(directory: Path, what: str, host: str) -> float:
     if result.returncode:
         raise SystemExit(f"{what} failed:\n{result.stdout}{result.stderr}")
     if what in ("bundle", "template") and " changed=0 " not in result.stdout and (directory / "warm").exists():
-        raise SystemExit(f"{what} changed something in a run that had nothing to change:\n{result.stdout}")
+        raise SystemExit(f"{what} reported changes, but none were expected:\n{result.stdout}")
     return seconds
 
 
@@ -92,22 +92,22 @@ def main() -> None:
         directory = Path(name)
         write_role(directory / "roles" / "bench")
         try:
-            for what in seconds:  # warms the connection and puts the files in place
-                play(directory, what, args.host)
+            for variant in seconds:  # warms the connection and puts the files in place
+                play(directory, variant, args.host)
             (directory / "warm").touch()
             for _ in range(args.times):
-                for what, durations in seconds.items():
-                    durations.append(play(directory, what, args.host))
+                for variant, durations in seconds.items():
+                    durations.append(play(directory, variant, args.host))
         finally:
             play(directory, "remove", args.host)
     ping, bundle, template = (statistics.median(durations) for durations in seconds.values())
     limit = 1.3 * ping + 0.6
     print(f"{FILES} unchanged files on one host, seconds (median of {args.times})")
-    for what, durations in seconds.items():
-        print(f"  {what:<10}{statistics.median(durations):7.2f}   {min(durations):.2f} - {max(durations):.2f}")
+    for variant, durations in seconds.items():
+        print(f"  {variant:<10}{statistics.median(durations):7.2f}   {min(durations):.2f} - {max(durations):.2f}")
     print(f"  bundle: limit 1.3 x ping + 0.6 = {limit:.2f}; {template / bundle:.1f} times faster than template tasks")
     if bundle > limit or template < 15 * bundle:
-        raise SystemExit("too slow: bundle has to be within the limit, and at least 15 times faster")
+        raise SystemExit("too slow: bundle must be within the limit and at least 15 times faster than template tasks")
 
 
 if __name__ == "__main__":

@@ -76,8 +76,8 @@ def main() -> None:
     print(f"{'core':<10}{'hosts':>8}{'CPU s':>8}{'clock s':>9}{'CPU ms per host':>17}{'MiB':>6}")
     with tempfile.TemporaryDirectory() as directory:
         source = Path(directory) / "site.yml"
-        for programs in args.programs:
-            program = programs / "ansible-inventory"
+        for bin_directory in args.programs:
+            program = bin_directory / "ansible-inventory"
             version = subprocess.run([program, "--version"], capture_output=True, text=True, check=True).stdout
             core = version.split("core ", 1)[1].split("]", 1)[0]
             for hosts in args.hosts:

@@ -75,7 +75,7 @@ def main() -> None:
         for hosts in map(int, sys.argv[1:] or ("10", "1000")):
             for name, lines, file in (
                 ("site file", site_file(hosts), "site.yml"),
-                ("by hand", by_hand(hosts), "hosts.ini"),
+                ("static INI", by_hand(hosts), "hosts.ini"),
             ):
                 source = Path(directory) / file
                 source.write_text("\n".join(lines) + "\n", encoding="utf-8")

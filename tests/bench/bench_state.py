@@ -65,7 +65,7 @@ def play(service: str) -> list[dict[str, Any]]:
             "gather_facts": False,
             "become": True,
             "tasks": [
-                {"name": "Know the role", "ansible.builtin.import_role": role, "when": False},
+                {"name": "Load the role's variables", "ansible.builtin.import_role": role, "when": False},
                 {"name": "Compare", "run_once": True, **TASKS[service]},
             ],
         }
@@ -78,7 +78,7 @@ def measure(lab: RunningLab, service: str) -> bool:
     with tempfile.TemporaryDirectory() as directory:
         playbook, variables = Path(directory, "play.yml"), Path(directory, "variables.json")
         playbook.write_text(yaml.safe_dump(play(service)), encoding="utf-8")
-        for phase, extra_vars in (("made", MUCH), *[("compared", MUCH)] * 3, ("removed", NOTHING)):
+        for phase, extra_vars in (("created", MUCH), *[("compared", MUCH)] * 3, ("removed", NOTHING)):
             variables.write_text(json.dumps(extra_vars), encoding="utf-8")
             stats = figures(lab.inventory, playbook, "--extra-vars", f"@{variables}")["services"][service]
             trips = max(stats["round_trips"].values())
@@ -92,7 +92,7 @@ def main() -> int:
     lab = running()
     deployed = [service for service in TASKS if lab.group(service)]
     for service in sorted(TASKS.keys() - set(deployed)):
-        print(f"SKIPPED {service}: the site {lab.site} has none")
+        print(f"SKIPPED {service}: not deployed in the site {lab.site}")
     unchanged = [measure(lab, service) for service in deployed]
     return 0 if all(unchanged) else 1
 

@@ -40,7 +40,7 @@ def listing(inventory: Path) -> dict[str, Any]:
 
 
 def least(inventory: Path) -> tuple[str, dict[str, Any]]:
-    """The host with the fewest services, and its variables."""
+    """Return the host with the fewest services, and its variables."""
     result = listing(inventory)
     hosts = result.pop("_meta")["hostvars"]
     groups = [group.get("hosts", []) for group in result.values()]

@@ -94,13 +94,13 @@ def measure_site(site: str) -> list[str]:
         playbook.write_text(f"---\n{yaml.safe_dump([stock_play(name) for name in services], sort_keys=False)}")
         # Use check mode: the stock tasks do not set owners and modes, and must not apply their defaults.
         stock = figures(CHECKOUT / "inventories" / site, playbook, "--check")["services"]
-    print("\nThe site when nothing changes; packages and files alone with one stock task each beside it")
+    print("\nDeployment with no changes, compared with stock modules (packages and files only, one task each)")
     heading = (
         "service",
         "hosts",
         "changed",
         "seconds",
-        "processor s per host",
+        "CPU s per host",
         "round trips per host",
         "stock s",
         "stock trips",
@@ -115,30 +115,28 @@ def measure_site(site: str) -> list[str]:
             )
         )
     table(heading, rows)
-    print(
-        f"whole run: {stats['seconds']:.1f} s, of which the controller's processors worked {stats['processor']:.1f} s"
-    )
+    print(f"total: {stats['seconds']:.1f} s, with {stats['processor']:.1f} s of CPU time on the controller")
     violations = [
-        f"{name} costs {max(line['round_trips'].values())} round trips on a host; {ROUND_TRIPS} are its budget"
+        f"{name} needs {max(line['round_trips'].values())} round trips on a host; the budget is {ROUND_TRIPS}"
         for name, line in services.items()
         if max(line["round_trips"].values()) > ROUND_TRIPS
     ]
-    violations += [f"{name} changed {line['changed']} results" for name, line in services.items() if line["changed"]]
+    violations += [f"{name} reported {line['changed']} changes" for name, line in services.items() if line["changed"]]
     violations += (
-        [f"the whole run took {stats['seconds']:.1f} s of {SECONDS:.0f}"] if stats["seconds"] > SECONDS else []
+        [f"the run took {stats['seconds']:.1f} s; the budget is {SECONDS:.0f} s"] if stats["seconds"] > SECONDS else []
     )
     return violations
 
 
 def measure_growth(site: str) -> None:
     """Print the controller's load for growing numbers of hosts when nothing changes."""
-    print("\nThe controller's work for a site that grows; hosts answer from a recording")
+    print("\nController load by site size, with host responses replayed from a recording")
     rows = []
     for count, stats in growth.measured(site, partial(figures, playbook=CHECKOUT / "playbooks/site.yml")):
         trips = sum(sum(line["round_trips"].values()) for line in stats["services"].values())
-        processor = stats["processor"]
-        rows.append((count, f"{stats['seconds']:.1f}", f"{processor:.1f}", f"{processor / count:.2f}", trips))
-    table(("hosts", "seconds", "processor s", "s per host", "round trips"), rows)
+        cpu_seconds = stats["processor"]
+        rows.append((count, f"{stats['seconds']:.1f}", f"{cpu_seconds:.1f}", f"{cpu_seconds / count:.2f}", trips))
+    table(("hosts", "seconds", "CPU s", "s per host", "round trips"), rows)
 
 
 def main() -> int:

@@ -23,29 +23,29 @@ from .report import table
 
 
 def parser() -> argparse.ArgumentParser:
-    top = argparse.ArgumentParser(prog="python -m tests.chaos", description="Faults under load, judged by a ledger.")
+    top = argparse.ArgumentParser(prog="python -m tests.chaos", description="Inject faults and verify every write.")
     top.add_argument("--service", required=True, help="a module of tests/chaos/services")
-    top.add_argument("--fault", action="append", default=[], help="only this one; may be given again")
-    top.add_argument("--seed", type=int, default=None, help="order and choices of an earlier run")
+    top.add_argument("--fault", action="append", default=[], help="run only this fault; can be repeated")
+    top.add_argument("--seed", type=int, default=None, help="reproduce the order and choices of an earlier run")
     return top
 
 
 def order(names: Iterable[str], seed: int) -> list[str]:
-    """All faults in the order that the seed decides."""
+    """Return all faults, shuffled by the seed."""
     shuffled = sorted(names)
-    Random(seed).shuffle(shuffled)  # noqa: S311 - nothing secret
+    Random(seed).shuffle(shuffled)  # noqa: S311 - not security-sensitive
     return shuffled
 
 
 def choices(name: str, seed: int) -> Random:
-    """What decides within a fault: the same alone as among the others."""
+    """Return a fault's random generator, which is the same whether the fault runs alone or with others."""
     return Random(f"{seed} {name}")  # noqa: S311
 
 
 def main(argv: Sequence[str] | None = None) -> int:
-    """Run the faults in an order that the seed decides; 1 when any judgement was violated, 2 for wrong arguments."""
+    """Run the faults in seeded order. Return 1 if any limit was violated, 2 for invalid arguments."""
     arguments = parser().parse_args(argv)
-    signal.signal(signal.SIGTERM, lambda *_: sys.exit(143))  # heals, as Ctrl-C does
+    signal.signal(signal.SIGTERM, lambda *_: sys.exit(143))  # heal the fault on exit, as for Ctrl-C
     try:
         lab = running()
         service = services.load(arguments.service, lab)
@@ -66,7 +66,7 @@ def main(argv: Sequence[str] | None = None) -> int:
         say(f"{number} of {len(names)}: {name}")
         try:
             result = perform(service, name, choices(name, seed))
-        except Exception as error:  # noqa: BLE001 - the others are judged all the same
+        except Exception as error:  # noqa: BLE001 - the remaining faults still run
             result = Round(name, [], "", {}, {}, [], None, f"{type(error).__name__}: {error}")
         results.append(result)
         print(table([result]), flush=True)

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Faults that any service can meet. Each is aimed at the live cluster, injected, and healed; healing twice is safe."""
+"""Faults common to all services. Each selects targets in the live cluster, is injected, and heals idempotently."""
 
 from __future__ import annotations
 
@@ -18,20 +18,20 @@ from tests.lab.running import ROOT
 from .judge import Limits
 from .services import Service
 
-#: Seconds in which the last step of a killed run has to end by itself.
+#: Seconds to wait for the last step of a killed run to finish and release the lock.
 LOCKED = 600.0
 
 
 class Skipped(Exception):
-    """The machine lacks a named thing that this fault needs."""
+    """A named prerequisite of this fault is missing on this machine."""
 
 
 def await_sync(service: Service, seconds: float) -> str:
-    """Wait until the service is fully in sync; empty, or what was still wrong after so many seconds."""
-    end = time.monotonic() + seconds
-    while trouble := service.trouble():
-        if time.monotonic() > end:
-            return trouble
+    """Wait until the service is fully in sync. Return an empty string, or the remaining problem on timeout."""
+    deadline = time.monotonic() + seconds
+    while problem := service.trouble():
+        if time.monotonic() > deadline:
+            return problem
         time.sleep(1)
     return ""
 
@@ -39,7 +39,7 @@ def await_sync(service: Service, seconds: float) -> str:
 class Fault(ABC):
     """One kind of failure.
 
-    `hold` is how long it lasts at least, in seconds; it lasts on until writes are acknowledged again, or `hold_most`.
+    `hold` is the minimum duration in seconds. The fault lasts until writes are acknowledged again, up to `hold_most`.
     """
 
     what: ClassVar[str]
@@ -47,34 +47,34 @@ class Fault(ABC):
     hold: ClassVar[float] = 25.0
     hold_most: ClassVar[float] = 60.0
     afterwards: ClassVar[float] = 4.0
-    """Seconds that the load goes on when all is in sync again."""
+    """Seconds for which the load continues after the service is back in sync."""
 
     def __init__(self, service: Service, random: Random) -> None:
         self.service, self.random, self.lab = service, random, service.lab
         self.victims: list[str] = []
         self.zones: set[str] = set()
         self.given_up: tuple[float, float] | None = None
-        """From when to when (wall clock) writes are thrown away on purpose, by a restore."""
+        """Wall-clock interval whose writes a restore discards on purpose."""
 
-        self.inside = ""  # a host that goes on writing inside the failure, while it can
+        self.inside = ""  # a host inside the failed zone that keeps writing for as long as it can
 
     def aim(self) -> None:
-        """Choose the victims in the live cluster, and prepare them. Raises Skipped."""
+        """Select the victims in the live cluster and prepare them. Raises Skipped."""
         self.victims = [self.service.leader()]
 
     @abstractmethod
     def inject(self) -> None:
-        """Do it."""
+        """Inject the fault."""
 
     @abstractmethod
     def heal(self) -> None:
-        """Undo it, whatever has become of it."""
+        """Undo the fault, whatever state it is in."""
 
-    def clean(self) -> None:  # noqa: B027 - most prepare nothing
-        """After the judgement: take back what aim prepared."""
+    def clean(self) -> None:  # noqa: B027 - most faults need no cleanup
+        """Undo the preparation of the victims after the evaluation."""
 
     def others(self) -> list[str]:
-        """Members beside the victims, in an order that the seed decides."""
+        """Return the members that are not victims, shuffled by the seed."""
         others = [host for host in self.service.members if host not in self.victims]
         self.random.shuffle(others)
         return others
@@ -96,7 +96,7 @@ class _Zone(Fault):
 
 
 class ZoneKill(_Zone):
-    what = "the leader's zone loses its power"
+    what = "the leader's zone loses power"
 
     def inject(self) -> None:
         for zone in self.zones:
@@ -104,7 +104,7 @@ class ZoneKill(_Zone):
 
 
 class ZoneCut(_Zone):
-    what = "nothing enters or leaves the leader's zone"
+    what = "the leader's zone is partitioned in both directions"
     way: ClassVar[str] = "both"
 
     def aim(self) -> None:
@@ -117,19 +117,19 @@ class ZoneCut(_Zone):
 
 
 class ZoneCutIn(ZoneCut):
-    what = "nothing enters the leader's zone, what leaves it passes"
+    what = "inbound traffic to the leader's zone is dropped, outbound traffic passes"
     way = "in"
 
 
 class ZoneCutOut(ZoneCut):
-    what = "nothing leaves the leader's zone, what enters it passes"
+    what = "outbound traffic from the leader's zone is dropped, inbound traffic passes"
     way = "out"
 
 
 def of_zones(limits: Limits) -> dict[str, type[Fault]]:
-    """The ways to lose a zone, by name, for a service with limits of its own."""
-    ways = {"zone-kill": ZoneKill, "zone-cut": ZoneCut, "zone-cut-in": ZoneCutIn, "zone-cut-out": ZoneCutOut}
-    return {name: type(way.__name__, (way,), {"limits": limits}) for name, way in ways.items()}
+    """Return the zone faults by name, with service-specific limits."""
+    variants = {"zone-kill": ZoneKill, "zone-cut": ZoneCut, "zone-cut-in": ZoneCutIn, "zone-cut-out": ZoneCutOut}
+    return {name: type(variant.__name__, (variant,), {"limits": limits}) for name, variant in variants.items()}
 
 
 class Kill(Fault):
@@ -142,23 +142,26 @@ class Kill(Fault):
         self.lab.run(self.victims[0], self.command)
 
     def heal(self) -> None:
-        """Nothing: the service has to come back by itself."""
+        """Do nothing: the service must recover on its own."""
 
 
 def of_server(unit: str, lost: Limits, restarted: Limits | None = None, kill: str = "") -> dict[str, type[Fault]]:
-    """What happens to the server that leads, by name: SIGKILL, after which systemd starts it again, and the ordinary
-    restart of every upgrade. kill: the command, where it takes more than the unit's main process."""
-    killed = {"what": f"kill -9 of {unit} where it leads", "limits": lost}
+    """Return the faults of the leader's server process by name.
+
+    These are SIGKILL, after which systemd restarts the process, and the clean restart that every upgrade performs.
+    kill: the command to use if killing the unit's main process is not enough.
+    """
+    killed = {"what": f"kill -9 of {unit} on the leader", "limits": lost}
     killed["command"] = kill or f"kill -9 $(systemctl show -P MainPID {unit})"
-    again = {"what": f"{unit} restarts where it leads", "limits": restarted or lost}
-    again["command"] = f"systemctl restart {unit}"
-    return {"kill-server": type("KillServer", (Kill,), killed), "restart": type("Restart", (Kill,), again)}
+    restart = {"what": f"{unit} restarts on the leader", "limits": restarted or lost}
+    restart["command"] = f"systemctl restart {unit}"
+    return {"kill-server": type("KillServer", (Kill,), killed), "restart": type("Restart", (Kill,), restart)}
 
 
 class PowerLoss(Fault):
-    """No majority is left, so nothing can be written until two are back."""
+    """Quorum is lost, so no write succeeds until two members are back."""
 
-    what = "all members lose their power at once, and come back in any order"
+    what = "all members lose power at once and restart in random order"
     limits = Limits(gap=None)
     hold = 3.0
     hold_most = 3.0
@@ -177,27 +180,27 @@ class PowerLoss(Fault):
 
 
 class FullDisk(Fault):
-    """Each member has its data on a small file system for the time of the round: nothing else is filled."""
+    """During the round, each member's data is on a small dedicated file system, so nothing else fills up."""
 
-    what = "the disk of the server that leads is full"
+    what = "the leader's disk is full"
     unit: ClassVar[str]
-    """The server's unit, which is also its user's name and that of its directory."""
+    """The server's systemd unit; also the name of its user and data directory."""
     room: ClassVar[int] = 64
-    """MiB that are free before."""
+    """Free space in MiB before the fault."""
     patience: ClassVar[float] = 120.0
-    """Seconds for a member to be back."""
+    """Timeout in seconds for a member to rejoin."""
 
     @property
     def data(self) -> str:
         return f"/var/lib/{self.unit}"
 
     def move(self, commands: str) -> None:
-        """On one server after the other, as each stops for it."""
+        """Run the commands on one member at a time, with its server stopped."""
         for host in self.service.members:
             script = f"systemctl stop {self.unit}; set -e; {commands}; systemctl start {self.unit}"
             self.lab.run(host, f"data={self.data}; {script}", timeout=120)
-            if trouble := await_sync(self.service, self.patience):
-                raise LabError(trouble)
+            if problem := await_sync(self.service, self.patience):
+                raise LabError(problem)
 
     def aim(self) -> None:
         self.move(
@@ -222,9 +225,9 @@ class FullDisk(Fault):
 
 
 class ControllerKilled(Fault):
-    """The controller dies in the middle of a run: SIGKILL of the whole process group. Healing is to run it again."""
+    """The controller dies mid-run: its whole process group gets SIGKILL. Healing reruns the playbook."""
 
-    limits = Limits(gap=20.0, in_sync=None)  # healing is a whole run
+    limits = Limits(gap=20.0, in_sync=None)  # healing takes a full run
     hold = 3.0
     hold_most = 600.0
     playbook: ClassVar[str]
@@ -233,11 +236,11 @@ class ControllerKilled(Fault):
         super().aim()
         self.options: Sequence[str] = ()
         if not (ROOT / self.playbook).is_file():
-            raise Skipped(f"there is no {self.playbook}")
+            raise Skipped(f"{self.playbook} does not exist")
         self.done = False
 
     def ripe(self) -> bool:
-        """Whether the run is in the middle, as the service itself tells."""
+        """Return whether the service's state shows that the run is partway through."""
         raise NotImplementedError
 
     def inject(self) -> None:
@@ -249,25 +252,28 @@ class ControllerKilled(Fault):
             self.done = True
 
     def again(self) -> None:
-        """The same run, to its end. What the killed one had begun on a host goes on there, and holds the cluster's lock
-        for as long: a run that comes too early says so."""
-        end = time.monotonic() + LOCKED
-        while (again := self.lab.play(ROOT / self.playbook, *self.options)).returncode:
-            if "another controller " not in again.stdout or time.monotonic() > end:
+        """Rerun the playbook to completion.
+
+        A step that the killed run started keeps running on its host and holds the cluster lock until it finishes. A
+        rerun that starts too early reports this and is retried.
+        """
+        deadline = time.monotonic() + LOCKED
+        while (result := self.lab.play(ROOT / self.playbook, *self.options)).returncode:
+            if "another controller " not in result.stdout or time.monotonic() > deadline:
                 break
             time.sleep(5)
-        if again.returncode:
-            raise RuntimeError(f"the second run failed:\n{again.stdout[-3000:]}{again.stderr[-1000:]}")
+        if result.returncode:
+            raise RuntimeError(f"the second run failed:\n{result.stdout[-3000:]}{result.stderr[-1000:]}")
 
 
 class ControllerRestart(ControllerKilled):
-    """Members restart one after the other for a new setting, and the controller is killed in between."""
+    """The controller is killed during a rolling restart for a new setting."""
 
-    what = "the controller is killed when a new setting has restarted some members"
+    what = "the controller is killed during a rolling restart for a new setting"
     playbook = "playbooks/site.yml"
     unit: ClassVar[str]
     setting: ClassVar[Mapping[str, Any]]
-    """A variable of the role, with a value that makes members restart."""
+    """A role variable with a value that triggers a restart."""
 
     def aim(self) -> None:
         super().aim()

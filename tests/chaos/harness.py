@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""One round: load, fault, healing, judgement."""
+"""One round: apply load, inject a fault, heal it and evaluate the result."""
 
 from __future__ import annotations
 
@@ -24,12 +24,12 @@ from .services import Service
 CALM = 6.0
 PATIENCE = 240.0
 INSIDE = 1_000_000_001
-"""The first number of a writer within the failed zone."""
+"""The first sequence number of a writer inside the failed zone."""
 
 
 @dataclass(frozen=True)
 class Round:
-    """What became of one fault. Without a judgement it was skipped, or could not be carried out: `reason` says why."""
+    """The result of one fault. If `judgement` is None, the fault was skipped or could not run; see `reason`."""
 
     fault: str
     victims: list[str]
@@ -52,24 +52,24 @@ class Round:
 
 
 def await_writes(ledger: Ledger, since: float, until: float, least: float = 1.0) -> None:
-    """Wait until writes are acknowledged `least` seconds after since, at most until that moment (monotonic)."""
+    """Wait for a write acknowledged at least `least` seconds after `since`, up to the monotonic time `until`."""
     while ledger.acknowledged() < since + least and time.monotonic() < until:
         time.sleep(0.5)
 
 
 def perform(service: Service, name: str, random: Random, meanwhile: Callable[[Fault], None] | None = None) -> Round:
-    """Carry out one fault of a service and judge it. Whatever happens, it is healed.
+    """Inject one fault into a service and evaluate the result. The fault is always healed.
 
-    meanwhile: what a test looks at while the fault lasts.
+    meanwhile: a callback that lets a test inspect the service during the fault.
     """
     loads = [os.getloadavg()[0]]
-    if trouble := await_sync(service, PATIENCE):
-        return Round(name, [], "", {}, {}, loads, None, f"not fit to begin: {trouble}")
+    if problem := await_sync(service, PATIENCE):
+        return Round(name, [], "", {}, {}, loads, None, f"not in sync before the fault: {problem}")
     fault = service.faults[name](service, random)
     try:
         fault.aim()
-        if trouble := await_sync(service, PATIENCE):
-            return Round(name, fault.victims, "", {}, {}, loads, None, f"not fit to begin: {trouble}")
+        if problem := await_sync(service, PATIENCE):
+            return Round(name, fault.victims, "", {}, {}, loads, None, f"not in sync before the fault: {problem}")
         return _under_load(service, name, fault, loads, meanwhile or (lambda _: None))
     except Skipped as reason:
         say(f"SKIPPED {name}: {reason}")
@@ -80,7 +80,7 @@ def perform(service: Service, name: str, random: Random, meanwhile: Callable[[Fa
 
 
 def outside(service: Service, fault: Fault) -> str:
-    """The best client that the fault does not reach: neither its zones nor its victims."""
+    """Return the preferred client host that is neither a victim nor in a failed zone."""
     for host in service.clients:
         if host not in fault.victims and fault.zone(host) not in fault.zones:
             return host
@@ -91,7 +91,7 @@ def _under_load(
     service: Service, name: str, fault: Fault, loads: list[float], meanwhile: Callable[[Fault], None]
 ) -> Round:
     host = outside(service, fault)
-    run = secrets.token_hex(6)  # not by the seed: two rounds never share the rows of a ledger
+    run = secrets.token_hex(6)  # not seeded, so two rounds never share ledger rows
     before = service.figures()
     ledgers = [Ledger(service.lab, host, service.rate)]
     if fault.inside:
@@ -99,20 +99,20 @@ def _under_load(
     ledger = ledgers[0]
     url = service.application()
     requests = Requests(service.lab, host)
-    keep = service.lab.lab.home / "chaos" / f"{time.strftime('%Y%m%dT%H%M%SZ', time.gmtime())}-{name}"
-    keep.mkdir(parents=True, exist_ok=True)
+    journals = service.lab.lab.home / "chaos" / f"{time.strftime('%Y%m%dT%H%M%SZ', time.gmtime())}-{name}"
+    journals.mkdir(parents=True, exist_ok=True)
     healed_at, reason = 0.0, ""
     try:
         for item in ledgers:
             item.start(service.client, dict(service.prepare(item.host, run)))
         if url:
             requests.ask(url)
-        begun = time.monotonic()
-        await_writes(ledger, begun, begun + 60, CALM)
-        if ledger.acknowledged() < begun + CALM:
-            raise LabError(f"the load on {host} did not get going: {ledger.refusal()}")
+        started = time.monotonic()
+        await_writes(ledger, started, started + 60, CALM)
+        if ledger.acknowledged() < started + CALM:
+            raise LabError(f"the load on {host} did not start: {ledger.refusal()}")
         loads.append(os.getloadavg()[0])
-        say(f"{name}: {fault.what} ({', '.join(fault.victims)}); {host} writes")
+        say(f"{name}: {fault.what} ({', '.join(fault.victims)}); writing from {host}")
         injected = time.monotonic()
         try:
             fault.inject()
@@ -124,13 +124,13 @@ def _under_load(
         finally:
             healed_at = time.monotonic()
             fault.heal()
-        trouble = await_sync(service, PATIENCE)
-        in_sync = None if trouble else round(time.monotonic() - healed_at, 1)
-        reason = trouble
+        problem = await_sync(service, PATIENCE)
+        in_sync = None if problem else round(time.monotonic() - healed_at, 1)
+        reason = problem
         time.sleep(fault.afterwards)
         stopped = time.monotonic()
-        entries, *inside = [item.collect(keep / f"{item.host}.journal") for item in ledgers]
-        asked = requests.collect(keep / "requests.journal") if url else None
+        entries, *inside = [item.collect(journals / f"{item.host}.journal") for item in ledgers]
+        request_entries = requests.collect(journals / "requests.journal") if url else None
     finally:
         for item in [*ledgers, requests]:
             with suppress(LabError):
@@ -147,7 +147,7 @@ def _under_load(
         least_rate=0.6 * service.rate,
         given_up=fault.given_up,
         inside=inside[0] if inside else None,
-        requests=asked,
+        requests=request_entries,
     )
     after = service.figures() if in_sync is not None else {}
     return Round(name, fault.victims, host, before, after, loads, judgement, reason)

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What a run of chaos leaves: a table for people, a JSON file for everybody else."""
+"""Output of a chaos run: a human-readable table and a JSON file."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ from collections.abc import Sequence
 from .harness import Round
 from .judge import Answers
 
-#: Of the application that runs on a service; left out where there is none.
+#: Columns for the application that runs on a service; omitted if there is none.
 ANSWERS = ("requests", "failed %", "last s")
 COLUMNS = (
     *"fault,victim,acknowledged,failed,unsure,appeared,lost,nowhere,inside,gap s,at s".split(","),
@@ -20,7 +20,7 @@ COLUMNS = (
 
 
 def row(result: Round) -> tuple[str, ...]:
-    """One line of the table."""
+    """Return the table row of one round."""
     victims = ",".join(result.victims)
     verdict = "skipped" if result.skipped else "FAILED" if result.violations else "ok"
     load = f"{max(result.load_average, default=0):.0f}"
@@ -28,23 +28,27 @@ def row(result: Round) -> tuple[str, ...]:
     if j is None:
         return (result.fault, victims, *[""] * (len(COLUMNS) - 4), load, verdict)
     lost = len({number for ids in j.lost.values() for number in ids})
-    nowhere = len({number for ids in j.nowhere.values() for number in ids})
-    counts = (j.acknowledged, j.failed, j.indeterminate, j.appeared, lost, nowhere)
+    unexpected = len({number for ids in j.nowhere.values() for number in ids})
+    counts = (j.acknowledged, j.failed, j.indeterminate, j.appeared, lost, unexpected)
     inside = "" if j.inside is None else str(j.inside)
     in_sync = "never" if j.in_sync is None else f"{j.in_sync:.0f}"
-    figures = (f"{j.gap:.1f}", f"{j.gap_after:+.1f}", *answers(j.answers), in_sync, load, verdict)
-    return (result.fault, victims, *[str(count) for count in counts], inside, *figures)
+    measurements = (f"{j.gap:.1f}", f"{j.gap_after:+.1f}", *answers(j.answers), in_sync, load, verdict)
+    return (result.fault, victims, *[str(count) for count in counts], inside, *measurements)
 
 
-def answers(found: Answers | None) -> tuple[str, ...]:
-    """The cells of an application's answers."""
-    if found is None:
+def answers(statistics: Answers | None) -> tuple[str, ...]:
+    """Return the cells for an application's request statistics."""
+    if statistics is None:
         return ("",) * len(ANSWERS)
-    return (str(found.requests), f"{found.share:.1f}", "never" if found.last is None else f"{found.last:.1f}")
+    return (
+        str(statistics.requests),
+        f"{statistics.share:.1f}",
+        "never" if statistics.last is None else f"{statistics.last:.1f}",
+    )
 
 
 def table(results: Sequence[Round]) -> str:
-    """All results, and below them why one failed or was skipped."""
+    """Format all results as a table, followed by the reasons for failures and skips."""
     columns = zip(COLUMNS, *(row(result) for result in results), strict=True)
     shown = [cells for cells in columns if cells[0] not in ANSWERS or any(cells[1:])]
     padded = [[cell.ljust(max(map(len, cells))) for cell in cells] for cells in shown]

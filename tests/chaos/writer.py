@@ -1,17 +1,17 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The half of the ledger that runs on a host: writes numbers through a service's client, notes what became of each.
+"""The host side of the ledger: writes numbers through a service's client and records the outcome of each.
 
-Started with its settings as JSON on standard input. Beside it lies `client.py` with a class `Client`:
+Reads its settings as JSON from standard input. `client.py` in the same directory defines a class `Client`:
 
 - `Client(settings)` connects; when that fails, nothing was written.
 - `write(number)` returns once the write was acknowledged.
-- `refused(error)` tells whether an error of `write` says for certain that nothing was written.
+- `refused(error)` returns whether an error from `write` guarantees that nothing was written.
 - `close()` never fails.
 
-Each line of the journal is `WORD NUMBER MONOTONIC WALL REASON`. An attempt is noted before it is made, so that a
-writer that dies leaves nothing in the service that it did not announce.
+Each journal line is `WORD NUMBER MONOTONIC WALL REASON`. An attempt is recorded before it is made, so a writer that
+crashes leaves no unrecorded data in the service.
 """
 
 from __future__ import annotations
@@ -33,7 +33,7 @@ PAUSE = 0.3
 
 
 class Connection(Protocol):
-    """What a service's client does."""
+    """The interface of a service's client."""
 
     def write(self, number: int) -> None: ...
     def refused(self, error: Exception) -> bool: ...
@@ -41,7 +41,7 @@ class Connection(Protocol):
 
 
 class Writer:
-    """Writes at a steady rate. A worker whose call hangs for a second is replaced by a fresh one, up to MOST."""
+    """A writer with a steady rate. A worker that hangs for a second is replaced by a new one, up to MAX_WORKERS."""
 
     def __init__(
         self, connect: Callable[[], Connection], journal: TextIO, rate: float, first: int = 1, workers: int = WORKERS
@@ -54,15 +54,15 @@ class Writer:
         self._busy: dict[int, float] = {}
         self._threads: list[threading.Thread] = []
 
-    def note(self, word: str, number: int, reason: str = "") -> None:
+    def note(self, outcome: str, number: int, reason: str = "") -> None:
         """Write one line of the journal."""
         reason = " ".join(reason.split())
         with self._lock:
-            self.journal.write(f"{word} {number} {time.monotonic():.4f} {time.time():.4f} {reason}\n")
+            self.journal.write(f"{outcome} {number} {time.monotonic():.4f} {time.time():.4f} {reason}\n")
             self.journal.flush()
 
     def run(self) -> None:
-        """Keep enough workers at work until stopped."""
+        """Keep enough workers running until stopped."""
         while not self.stopped.wait(0.1):
             self._threads = [thread for thread in self._threads if thread.is_alive()]
             for _ in range(min(self.workers - self._free(), MOST - len(self._threads))):
@@ -76,7 +76,7 @@ class Writer:
             return len(self._threads) - sum(since < late for since in self._busy.values())
 
     def _turn(self) -> int:
-        """Wait for this worker's turn; the number that it writes. What was missed is not made up for."""
+        """Wait for this worker's turn and return the number to write. Missed turns are skipped."""
         with self._lock:
             self._due = max(self._due + 1 / self.rate, time.monotonic() - 1 / self.rate)
             self._number += 1
@@ -86,24 +86,24 @@ class Writer:
 
     def _work(self) -> None:
         connection: Connection | None = None
-        own = threading.get_ident()
+        thread_id = threading.get_ident()
         while not self.stopped.is_set() and self._free() <= self.workers:
             number = self._turn()
             self.note("attempted", number)
-            self._busy[own] = time.monotonic()
-            word, reason, connected = "failed", "", connection is not None
+            self._busy[thread_id] = time.monotonic()
+            outcome, reason, connected = "failed", "", connection is not None
             try:
                 connection = connection or self.connect()
                 connected = True
                 connection.write(number)
-                word = "acknowledged"
+                outcome = "acknowledged"
             except Exception as error:  # noqa: BLE001 - whatever a client raises is an outcome
                 reason = f"{type(error).__name__}: {error}"
                 if connected and connection is not None and not connection.refused(error):
-                    word = "indeterminate"
+                    outcome = "indeterminate"
             with self._lock:
-                del self._busy[own]
-            self.note(word, number, reason)
+                del self._busy[thread_id]
+            self.note(outcome, number, reason)
             if reason:
                 if connection is not None:
                     connection.close()
@@ -114,7 +114,7 @@ class Writer:
 
 
 def main() -> None:
-    """Go to the background, write until SIGTERM. Prints the process id."""
+    """Fork into the background, print the process ID, and write until SIGTERM."""
     settings: dict[str, Any] = json.load(sys.stdin)
     here = Path(__file__).resolve().parent
     sys.path.insert(0, str(here))
@@ -125,15 +125,15 @@ def main() -> None:
         print(child, flush=True)
         return
     os.setsid()
-    quiet = os.open(os.devnull, os.O_RDWR)
+    devnull = os.open(os.devnull, os.O_RDWR)
     errors = os.open(here / "errors", os.O_WRONLY | os.O_CREAT | os.O_TRUNC, 0o600)
-    for number, target in ((0, quiet), (1, errors), (2, errors)):
+    for number, target in ((0, devnull), (1, errors), (2, errors)):
         os.dup2(target, number)
     load = (settings["rate"], settings["first"], settings["workers"])
     writer = Writer(lambda: Client(settings["client"]), journal, *load)
     signal.signal(signal.SIGTERM, lambda *_: writer.stopped.set())
     writer.run()
-    time.sleep(1)  # what is on its way may still arrive; the rest stays without an outcome
+    time.sleep(1)  # let in-flight writes finish; the rest get no outcome
     os._exit(0)
 
 

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What the tests against real hosts share: the running lab that HOLDFAST_LAB names (`make lab` starts one)."""
+"""Fixtures for tests against real hosts: the running lab named by HOLDFAST_LAB (`make lab` starts one)."""
 
 from __future__ import annotations
 
@@ -33,12 +33,12 @@ OWN_LABS = {
 
 @contextmanager
 def new_lab(name: str, *options: str) -> Iterator[RunningLab]:
-    """A lab for tests that would disturb others on the shared one. options: settings of `make lab`."""
+    """Create a separate lab for tests that would disturb the shared one. options: variables for `make lab`."""
 
     def make(verb: str, *options: str) -> None:
         subprocess.run(["make", verb, f"LAB={name}", *options], cwd=ROOT, check=True)
 
-    make("lab-down")  # of a run that was killed
+    make("lab-down")  # clean up after a killed run
     make("lab", *options)
     try:
         yield running(name)
@@ -47,7 +47,7 @@ def new_lab(name: str, *options: str) -> Iterator[RunningLab]:
 
 
 class ByLab(LoadScopeScheduling):
-    """Tests with a lab of their own run beside the others, which share the hosts of one."""
+    """Scheduler that runs tests with their own lab in parallel with those on the shared lab."""
 
     def _split_scope(self, nodeid: str) -> str:
         return OWN_LABS.get(nodeid.partition("::")[0].rpartition("/")[2], "shared lab")
@@ -59,7 +59,7 @@ def pytest_xdist_make_scheduler(config: pytest.Config, log: Producer) -> ByLab:
 
 @pytest.fixture(scope="session")
 def lab() -> RunningLab:
-    """It must be up: a test that needs hosts does not pass without them."""
+    """The running lab. Fails if it is not up, so that a test cannot pass without its hosts."""
     try:
         return running()
     except LabError as error:

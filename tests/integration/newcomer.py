@@ -1,14 +1,14 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Somebody with five fresh machines, who types what docs/first-site-playbooks.md says, word for word.
+"""A new user with five fresh machines who follows docs/first-site-playbooks.md verbatim.
 
-The machines are a lab's hosts, of which the newcomer knows only the addresses. What the lab adds:
+The machines are lab hosts, and the user knows only their addresses. The lab adds the following:
 
-- root of each host knows the newcomer's key, or has a password, as providers of machines would have it;
-- the hosts get packages from its cache;
-- they are containers of one kernel, and the lab's settings for that stand beside the page's own (CONTAINERS);
-- this checkout is what the page clones, with changes that are not committed yet.
+- root on each host accepts the user's key or has a password, as a hosting provider would set it up;
+- the hosts install packages from the lab's cache;
+- the hosts are containers that share a kernel, so the lab's settings for that (CONTAINERS) are added to the page's;
+- the page clones this checkout, including uncommitted changes.
 """
 
 from __future__ import annotations
@@ -51,41 +51,41 @@ OURS = ("ANSIBLE_", "HOLDFAST_", "PYTHON", "SSH_", "VIRTUAL_ENV")
 
 
 def instructions(page: str) -> list[tuple[str, str]]:
-    """What a page tells a reader to do, in order: ("", command), or (path, text) of a file to write.
+    """Return a page's steps in order: ("", command), or (path, text) for a file to write.
 
-    A file is a block below a line that ends with its name, such as "`ansible.cfg`:". Commands begin with "$ ".
+    A file is a code block below a line that ends with its name, such as "`ansible.cfg`:". Commands start with "$ ".
     """
-    found: list[tuple[str, str]] = []
+    steps: list[tuple[str, str]] = []
     for block in BLOCK.finditer(page):
         if block["file"]:
-            found.append((block["file"], block["text"]))
+            steps.append((block["file"], block["text"]))
             continue
         commands = [("", line[2:]) for line in block["text"].replace("\\\n", "").splitlines() if line.startswith("$ ")]
-        assert commands, f"neither a file that the line above it names nor commands:\n{block['text']}"
-        found += commands
-    return found
+        assert commands, f"code block has no commands and no file name on the line above it:\n{block['text']}"
+        steps += commands
+    return steps
 
 
 class Terminal:
-    """A shell in an empty home directory. Questions get their ANSWERS.
+    """A shell in an empty home directory. Prompts are answered from ANSWERS.
 
-    uid: of the user ada, who owns the directory and has the distribution's Python; 0 for root.
+    uid: that of the user ada, who owns the directory and uses the distribution's Python; 0 for root.
     """
 
     def __init__(self, home: Path, uid: int = 0) -> None:
-        # SSH looks for its files in the home directory that passwd(5) names, whatever HOME says.
+        # SSH takes the home directory from passwd(5) and ignores HOME.
         passwd = home / ".passwd"
         passwd.write_text(
             f"{'ada' if uid else 'root'}:x:{uid}:{uid}::{home}:/bin/bash\n{Path('/etc/passwd').read_text()}"
         )
-        own = Path(sys.executable)
+        python = Path(sys.executable)
         path = [
-            str(own.resolve().parent),
-            *(part for part in os.environ["PATH"].split(":") if Path(part) != own.parent),
+            str(python.resolve().parent),
+            *(part for part in os.environ["PATH"].split(":") if Path(part) != python.parent),
         ]
         drop = f"setpriv --reuid {uid} --regid {uid} --clear-groups" if uid else ""
         path = [f"{home}/.local/bin", "/usr/bin", "/bin"] if uid else path
-        kept = {name: value for name, value in os.environ.items() if not name.startswith(OURS)}
+        inherited = {name: value for name, value in os.environ.items() if not name.startswith(OURS)}
         self._shell = pexpect.spawn(
             "unshare",
             [
@@ -94,7 +94,7 @@ class Terminal:
                 "-c",
                 f"mount --bind '{passwd}' /etc/passwd; exec {drop} bash --norc --noprofile --noediting",
             ],
-            env=kept
+            env=inherited
             | {
                 "HOME": str(home),
                 "TERM": "dumb",
@@ -117,20 +117,20 @@ class Terminal:
         self._shell.close(force=True)
 
     def type(self, command: str) -> tuple[int, str]:
-        """Type a line; returns its exit status and all that it showed."""
+        """Type a command and return its exit status and output."""
         self._shell.sendline(command)
-        said = ""
+        output = ""
         while True:
-            heard = self._shell.expect([PROMPT, *map(re.escape, ANSWERS)])
-            said += str(self._shell.before).replace("\r\n", "\n")
-            if heard == 0:
-                return int(self._shell.match[1]), said
-            self._shell.sendline(list(ANSWERS.values())[heard - 1])
+            matched = self._shell.expect([PROMPT, *map(re.escape, ANSWERS)])
+            output += str(self._shell.before).replace("\r\n", "\n")
+            if matched == 0:
+                return int(self._shell.match[1]), output
+            self._shell.sendline(list(ANSWERS.values())[matched - 1])
 
 
 @dataclass(frozen=True)
 class Newcomer:
-    """Where the page has led: to a site in `directory`, and what each command said on the way."""
+    """The result of following the page: a site in `directory`, and the output of each command."""
 
     lab: RunningLab
     directory: Path
@@ -138,7 +138,7 @@ class Newcomer:
     said: dict[str, str] = field(default_factory=dict)
 
     def follow(self, page: str) -> None:
-        """Do what a page says. A command that fails ends the test with its words."""
+        """Follow a page's instructions. A failed command fails the test with its output."""
         before: list[str] = []
         for file, text in instructions(page):
             if file:
@@ -155,7 +155,7 @@ class Newcomer:
 
 @pytest.fixture(scope="session")
 def newcomer(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Newcomer]:
-    """Somebody whose first site stands."""
+    """A new user who has deployed a first site."""
     from tests.integration.conftest import new_lab
 
     with new_lab("first") as lab:
@@ -174,14 +174,14 @@ def newcomer(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Newcomer]:
         (home / ".ansible.cfg").write_text("[defaults]\ncollections_path = ~/older\n", encoding="utf-8")
         (home / ".ansible/collections/ansible_collections/holdfast/platform/playbooks").mkdir(parents=True)  # left over
         page = (ROOT / "docs/first-site-playbooks.md").read_text(encoding="utf-8")
-        for text, own in {
+        for text, replacement in {
             **{address: lab.address(host) for address, host in HOSTS.items()},
             "198.51.100.20": ", ".join(lab.evaluated("site_admin")),
             "ssh-ed25519 AAAA... ada@laptop": (home / ".ssh/id_ed25519.pub").read_text(encoding="utf-8").strip(),
             "git clone <this repository> holdfast": f"ln -s {ROOT} holdfast",
         }.items():
             assert text in page
-            page = page.replace(text, own)
+            page = page.replace(text, replacement)
         with Terminal(home) as terminal:
             newcomer = Newcomer(lab, home / "north", terminal)
             newcomer.follow(page)

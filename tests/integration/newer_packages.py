@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Newer packages to upgrade to: those of the archive with a higher version, and nothing else changed."""
+"""Packages for upgrade tests: the archive's packages, rebuilt with a higher version and no other change."""
 
 from __future__ import annotations
 
@@ -49,7 +49,7 @@ def _root(lab: RunningLab, host: str, script: str, data: bytes = b"") -> bytes:
 
 
 def offer(lab: RunningLab, hosts: Sequence[str], packages: Sequence[str], suffix: str) -> None:
-    """Let apt on hosts know packages whose versions end with +lab and suffix."""
+    """Make packages available to apt on the hosts, with +lab and `suffix` appended to their versions."""
     withdraw(lab, hosts[:1])
     archive = _root(lab, hosts[0], f"PACKAGES='{' '.join(packages)}' SUFFIX={suffix}\n{REBUILD}")
     for host in hosts:
@@ -57,12 +57,12 @@ def offer(lab: RunningLab, hosts: Sequence[str], packages: Sequence[str], suffix
 
 
 def withdraw(lab: RunningLab, hosts: Sequence[str]) -> None:
-    """Let apt on hosts forget them."""
+    """Remove the rebuilt packages from the hosts' apt sources."""
     for host in hosts:
         lab.run(host, f"rm -rf /srv/newer /var/tmp/newer {LIST}; apt-get -q update", timeout=180)
 
 
 def versions(lab: RunningLab, hosts: Sequence[str], packages: Sequence[str]) -> dict[str, dict[str, str]]:
     """Installed versions: {host: {package: version}}."""
-    shown = {host: lab.run(host, f"dpkg-query -W {' '.join(packages)}") for host in hosts}
-    return {host: dict(line.split("\t") for line in text.splitlines()) for host, text in shown.items()}
+    outputs = {host: lab.run(host, f"dpkg-query -W {' '.join(packages)}") for host in hosts}
+    return {host: dict(line.split("\t") for line in text.splitlines()) for host, text in outputs.items()}

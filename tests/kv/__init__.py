@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Key-value servers for tests: a stand-in within the process, a real Vault, and what has to hold on both."""
+"""Key-value servers for tests: an in-process fake, a real Vault, and the contract tests that both must pass."""
 
 from __future__ import annotations
 
@@ -20,35 +20,35 @@ DATA = [f"secret/data/{PATH}/*", f"secret/metadata/{PATH}*"]
 
 
 class Server(Protocol):
-    """A server with a key-value engine of version 2 at `secret`, one of version 1 at `old`, and an AppRole."""
+    """A server with a KV v2 engine at `secret`, a KV v1 engine at `old`, and an AppRole."""
 
     url: str
     ca_file: Path
 
     def token(self, paths: list[str]) -> str:
-        """A token that may do anything with these paths, and nothing else."""
+        """Return a token with full access to these paths only."""
 
     def role(self) -> Mapping[str, str]:
-        """role_id and secret_id of a role that may do anything with DATA."""
+        """Return the role_id and secret_id of a role with full access to DATA."""
 
     def revoke(self) -> None:
-        """Make every token of the role invalid."""
+        """Revoke every token of the role."""
 
     def delete(self, path: str) -> None:
-        """Delete the newest version of an entry softly."""
+        """Soft-delete the latest version of an entry."""
 
     def seal(self) -> None:
-        """Take its key away from the server."""
+        """Seal the server."""
 
     def stop(self) -> None:
-        """End the server at once, as a kill does."""
+        """Stop the server abruptly, as SIGKILL would."""
 
     def asked(self) -> int:
-        """How many requests there were so far."""
+        """Return the number of requests so far."""
 
 
 def store(server: Server, token: str | None = None, **given: str) -> VaultKV:
-    """The backend over a server, as a process that knows nothing yet would open it."""
+    """Open the secrets backend on a server with empty caches, as a new process would."""
     vault_kv._cache.clear()
     vault_kv._tokens.clear()
     settings = Settings.of({"url": server.url, "ca_file": str(server.ca_file), **given}, "lab")
@@ -58,7 +58,7 @@ def store(server: Server, token: str | None = None, **given: str) -> VaultKV:
 
 
 def certificate(directory: Path) -> tuple[Path, Path]:
-    """Certificate and key of a server on 127.0.0.1, which signs itself."""
+    """Create a self-signed certificate and key for a server on 127.0.0.1."""
     names = directory / "server.crt", directory / "server.key"
     options = "-x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 2 -subj /CN=kv -addext".split()
     subprocess.run(

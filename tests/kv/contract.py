@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What has to hold between the backend and any key-value server; modules of tests import it, and give `server`."""
+"""Contract tests for the backend and any key-value server. Test modules import them and provide `server`."""
 
 from __future__ import annotations
 
@@ -44,28 +44,28 @@ def refused(said: str) -> pytest.RaisesExc[SecretsError]:
 
 
 def put(server: Server, **secrets: Secret) -> None:
-    with store(server).transaction("etcd") as held:
-        held.update(secrets)
+    with store(server).transaction("etcd") as entries:
+        entries.update(secrets)
 
 
 def test_what_was_written_is_read(server: Server) -> None:
     assert store(server).read("etcd") == {}
     assert store(server).owners() == []
     put(server, root=ONE, app=ROTATING)
-    with store(server).transaction("shop") as held:
-        held["key"] = ONE
+    with store(server).transaction("shop") as entries:
+        entries["key"] = ONE
     assert store(server).read("etcd") == {"root": ONE, "app": ROTATING}
     assert store(server).owners() == ["etcd", "shop"]
     store(server).remove("etcd")
     assert store(server).read("etcd") == {}
-    put(server, root=ONE)  # and may come back
+    put(server, root=ONE)  # a removed entry can be recreated
     assert store(server).read("etcd") == {"root": ONE}
 
 
 def test_an_exception_in_the_block_changes_nothing(server: Server) -> None:
     put(server, root=ONE)
-    with pytest.raises(RuntimeError), store(server).transaction("etcd") as held:
-        held["other"] = ONE
+    with pytest.raises(RuntimeError), store(server).transaction("etcd") as entries:
+        entries["other"] = ONE
         raise RuntimeError
     assert store(server).read("etcd") == {"root": ONE}
 
@@ -75,9 +75,9 @@ def test_the_second_of_two_writers_is_told(server: Server) -> None:
     slow = store(server)
     with (
         pytest.raises(ConflictError, match="another run changed it meanwhile"),
-        slow.transaction("etcd") as held,
+        slow.transaction("etcd") as entries,
     ):
-        held["slow"] = ONE
+        entries["slow"] = ONE
         put(server, fast=ONE)
     assert store(server).read("etcd") == {"root": ONE, "fast": ONE}
 
@@ -106,13 +106,13 @@ def test_a_run_asks_once_and_knows_what_it_changed(server: Server, tmp_path: Pat
     run, token = store(server), server.token(DATA)
     before = server.asked()
     assert run.read("etcd") == {"root": ONE}
-    for _ in range(3):  # as every task and every worker opens it anew
+    for _ in range(3):  # every task and every worker reopens the backend
         assert vault_kv.VaultKV(run.settings, {"VAULT_TOKEN": token}).read("etcd") == {"root": ONE}
     assert server.asked() - before == 1
     old = dict(vault_kv._cache)
-    with vault_kv.VaultKV(run.settings, {"VAULT_TOKEN": token}).transaction("etcd") as held:
-        held["new"] = ONE
-    # A worker that changes something ends; the next one is forked from a process that knows the old state.
+    with vault_kv.VaultKV(run.settings, {"VAULT_TOKEN": token}).transaction("etcd") as entries:
+        entries["new"] = ONE
+    # A worker exits after making a change; the next one is forked from a process that has cached the old state.
     vault_kv._cache.clear()
     vault_kv._cache.update(old)
     before = server.asked()
@@ -130,7 +130,7 @@ def test_approle(server: Server, tmp_path: Path) -> None:
     put(server, root=ONE)
     run = store(server, "", credentials_file=str(file))
     assert run.read("etcd") == {"root": ONE}
-    server.revoke()  # its time is over, in the middle of the run
+    server.revoke()  # the token expires mid-run
     assert run.owners() == ["etcd"]
     file.write_text(json.dumps({**server.role(), "secret_id": "wrong"}))
     with refused("AppRole refuses role_id and secret_id: invalid"):
@@ -145,10 +145,10 @@ def test_a_wrong_token(server: Server) -> None:
 def test_a_policy_that_is_too_narrow(server: Server) -> None:
     put(server, root=ONE)
     token = server.token([f"secret/data/{PATH}/other"])
-    said = f"The token is valid, its policies don't allow this: secret/data/{PATH}/* needs create, read and update"
-    with refused(said):
+    message = f"The token is valid, its policies don't allow this: secret/data/{PATH}/* needs create, read and update"
+    with refused(message):
         store(server, token).read("etcd")
-    with refused(said):
+    with refused(message):
         store(server, token).owners()
 
 
@@ -159,8 +159,8 @@ def test_a_policy_that_is_too_narrow(server: Server) -> None:
 def test_a_wrong_mount(server: Server, mount: str, said: str) -> None:
     with refused(said):
         store(server, server.token(["*"]), mount=mount).read("etcd")
-    with refused(said), store(server, server.token(["*"]), mount=mount).transaction("etcd") as held:
-        held["root"] = ONE
+    with refused(said), store(server, server.token(["*"]), mount=mount).transaction("etcd") as entries:
+        entries["root"] = ONE
 
 
 def test_a_deleted_entry_is_no_empty_one(server: Server) -> None:
@@ -191,8 +191,8 @@ def test_a_sealed_server(server: Server) -> None:
 def test_a_server_that_goes_away_in_the_middle(server: Server) -> None:
     put(server, root=ONE)
     run = store(server)
-    with refused("It went away while the entry was written: "), run.transaction("etcd") as held:
-        held["new"] = ONE
+    with refused("It went away while the entry was written: "), run.transaction("etcd") as entries:
+        entries["new"] = ONE
         server.stop()
     with refused("the server does not answer: Connection refused"):
         run.owners()

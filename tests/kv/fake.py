@@ -1,9 +1,9 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A stand-in for the key-value server, over real HTTPS: as much of the API as the backend uses, and faults on order.
+"""A fake key-value server over real HTTPS, with the parts of the API that the backend uses and injectable faults.
 
-What it answers is what a real server answers; tests/integration/secrets holds the same tests against one.
+Its responses match a real server's; tests/integration/secrets runs the same tests against one.
 """
 
 from __future__ import annotations
@@ -23,11 +23,11 @@ from . import DATA, certificate
 
 
 class FakeKV:
-    """See tests.kv.Server. lose: the next write's connection breaks, `before` or `after` it is carried out."""
+    """See tests.kv.Server. lose: drop the next write's connection `before` or `after` the write is applied."""
 
     def __init__(self, directory: Path) -> None:
         self.ca_file, key = certificate(directory)
-        self.entries: dict[str, list[Any]] = {}  # versions; None is a deleted one
+        self.entries: dict[str, list[Any]] = {}  # versions; None marks a deleted version
         self.tokens: dict[str, list[str]] = {"root": ["*"]}
         self.sealed = False
         self.lose = ""
@@ -54,12 +54,12 @@ class FakeKV:
                 body = self.rfile.read(int(self.headers.get("Content-Length") or 0))
                 token = self.headers.get("X-Vault-Token", "")
                 fake.namespaces.add(self.headers.get("X-Vault-Namespace", ""))
-                found = fake.handle(self.command, self.path.split("?")[0].removeprefix("/v1/"), token, body)
-                if found is None:
+                response = fake.handle(self.command, self.path.split("?")[0].removeprefix("/v1/"), token, body)
+                if response is None:
                     self.connection.shutdown(socket.SHUT_RDWR)
                     self.close_connection = True
                     return
-                status, content = found
+                status, content = response
                 data = b"" if status == 204 else json.dumps(content).encode()
                 self.send_response(status)
                 self.send_header("Content-Type", "application/json")
@@ -67,7 +67,7 @@ class FakeKV:
                 self.end_headers()
                 self.wfile.write(data)
 
-            do_GET = do_POST = do_DELETE = do_LIST = answer  # noqa: N815 - names that http.server asks for
+            do_GET = do_POST = do_DELETE = do_LIST = answer  # noqa: N815 - names required by http.server
 
             def log_message(self, *_: Any) -> None:
                 pass
@@ -107,7 +107,7 @@ class FakeKV:
         return len(self.requests)
 
     def handle(self, method: str, path: str, token: str, body: bytes) -> tuple[int, Any] | None:
-        """Status and content of an answer; None when the connection breaks."""
+        """Return the response's status and body, or None to drop the connection."""
         self.requests.append(f"{method} {path}")
         if self.sealed:
             return 503, {"errors": ["Vault is sealed"]}

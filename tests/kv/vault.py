@@ -1,9 +1,9 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A real Vault for tests: built from the Go module proxy, with TLS and files as storage, on this machine's loopback.
+"""A real Vault for tests, built from the Go module proxy. It listens on loopback with TLS and stores data in files.
 
-It is no part of the collection. Its `minimal` tag leaves out the engines and storages that nothing here uses.
+It is not part of the collection. The `minimal` build tag omits the unused secrets engines and storage backends.
 """
 
 from __future__ import annotations
@@ -28,7 +28,7 @@ from tests.lab.machine import CHECKOUT
 from . import DATA, certificate
 
 VERSION = "1.19.5"
-# The program's own replacements. Its sdk is a directory beside it, which can't be had; this published one fits.
+# Vault's own replace directives. Its sdk is a local directory that cannot be fetched; this release is compatible.
 MODULE = f"""
 module holdfast.test/vault
 
@@ -56,26 +56,28 @@ BUILD = [
 
 
 def program() -> Path:
-    """Where the program is, or will be when `build` has made it: named after the recipe."""
+    """Return the path of the binary that `build` creates. The path includes a hash of the build recipe."""
     recipe = hashlib.sha256(repr((MODULE, BUILD)).encode()).hexdigest()[:12]
     return CHECKOUT / ".cache" / f"vault-{VERSION}-{recipe}" / "vault"
 
 
 def build() -> Path:
-    """Build it unless it is there: some minutes, and 5 GB meanwhile, which are given back."""
-    made = program()
-    if made.exists():
-        return made
-    made.parent.mkdir(parents=True, exist_ok=True)
-    work = made.parent / "build"
+    """Build Vault unless the binary exists. Takes several minutes and 5 GB of temporary disk space."""
+    binary = program()
+    if binary.exists():
+        return binary
+    binary.parent.mkdir(parents=True, exist_ok=True)
+    work = binary.parent / "build"
     work.mkdir(exist_ok=True)
     (work / "go.mod").write_text(MODULE)
-    own = {name: str(work / directory) for name, directory in {"GOMODCACHE": "modules", "GOCACHE": "objects"}.items()}
-    own |= {"GOTOOLCHAIN": "local", "CGO_ENABLED": "0", "GOFLAGS": "-modcacherw"}
-    subprocess.run(BUILD, cwd=work, env={**os.environ, **own}, check=True, capture_output=True)
-    (work / "vault").replace(made)
+    go_environment = {
+        name: str(work / directory) for name, directory in {"GOMODCACHE": "modules", "GOCACHE": "objects"}.items()
+    }
+    go_environment |= {"GOTOOLCHAIN": "local", "CGO_ENABLED": "0", "GOFLAGS": "-modcacherw"}
+    subprocess.run(BUILD, cwd=work, env={**os.environ, **go_environment}, check=True, capture_output=True)
+    (work / "vault").replace(binary)
     shutil.rmtree(work)
-    return made
+    return binary
 
 
 class Vault:
@@ -107,8 +109,8 @@ class Vault:
         storage.mkdir()
         self.audit = directory / "audit.log"
         self.start()
-        first = self._client("").sys.initialize(secret_shares=1, secret_threshold=1)
-        self.key, self.root = first["keys"][0], first["root_token"]
+        initialized = self._client("").sys.initialize(secret_shares=1, secret_threshold=1)
+        self.key, self.root = initialized["keys"][0], initialized["root_token"]
         self.unseal()
         sys = self.admin.sys
         sys.enable_audit_device("file", options={"file_path": str(self.audit)})
@@ -117,14 +119,14 @@ class Vault:
         sys.enable_auth_method("approle")
         self._policy("holdfast", DATA)
         self.admin.auth.approle.create_or_update_approle("holdfast", token_policies=["holdfast"], token_ttl="20m")
-        self._until(self.admin.secrets.kv.v2.read_configuration)  # the engine begins by upgrading itself
+        self._until(self.admin.secrets.kv.v2.read_configuration)  # the engine upgrades itself on first start
 
     @property
     def admin(self) -> hvac.Client:
         return self._client(self.root)
 
     def start(self) -> None:
-        """Start the program; it is sealed then."""
+        """Start the server, which comes up sealed."""
         with (self.directory / "vault.log").open("ab") as log:
             argv = [str(program()), "server", f"-config={self.settings}"]
             self.process = subprocess.Popen(argv, stdout=log, stderr=log, stdin=subprocess.DEVNULL)

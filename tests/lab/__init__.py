@@ -3,17 +3,17 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The lab: a site on this machine, with one systemd container per host and one network per zone and tier.
 
-`python -m tests.lab --help` lists the verbs; `make` calls them. Where things are:
+`python -m tests.lab --help` lists the commands; `make` calls them. Modules:
 
-- `machine`: this machine, its programs, processes, locks, and what is printed
-- `engine`: the docker server, found or started
+- `machine`: the local machine: required tools, daemons, locks and progress output
+- `engine`: connects to the Docker daemon or starts one
 - `packages`: the apt cache and the mirrors that hosts install from
 - `image`: the host image
 - `site`: hosts and zones, read from the inventory
-- `network`: the lab's address range, the cuts between zones (pure)
-- `hosts`: what one host's container is made of
+- `network`: the lab's address range and the partitions between zones (pure)
+- `hosts`: the container configuration of a host
 - `cli`: the command line (pure)
-- `lab`: the verbs
+- `lab`: the commands
 """
 
 from __future__ import annotations

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Command line of the lab: python -m tests.lab <verb>."""
+"""Command line of the lab: python -m tests.lab <command>."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ from .machine import LabError
 
 
 def perform(arguments: argparse.Namespace) -> int:
-    """Do what the command line says; returns the exit status."""
+    """Run the selected command and return the exit status."""
     if arguments.verb in ("up", "down", "clean") and os.geteuid() != 0:
         raise LabError("a lab needs root, for its networks and container engine: run make as root")
     lab = Lab(arguments.lab)
@@ -49,14 +49,14 @@ def perform(arguments: argparse.Namespace) -> int:
 
 
 def main(argv: Sequence[str] | None = None) -> int:
-    """Run one verb; what a person can act on is printed in one line."""
+    """Run one command. Errors that the user can act on are printed as one line."""
     arguments = parser().parse_args(argv)
     try:
         return perform(arguments)
     except LabError as error:
         print(f"error: {error}", file=sys.stderr)
     except docker.errors.DockerException as error:
-        print(f"error: the container engine says: {error}", file=sys.stderr)
+        print(f"error: container engine: {error}", file=sys.stderr)
     except KeyboardInterrupt:
         return 130
     return 1

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The docker server that carries the lab: the one that answers, else one of our own from the distribution."""
+"""The Docker daemon for the lab: the running one, or else one that we install from the distribution and start."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ NAME = "dockerd"
 
 
 def connect() -> docker.DockerClient | None:
-    """A client of the server that answers, or None. There may be a docker program and yet no server."""
+    """Return a client for the running daemon, or None. Docker may be installed without a running daemon."""
     try:
         client = docker.from_env(timeout=120)
         client.ping()
@@ -25,13 +25,13 @@ def connect() -> docker.DockerClient | None:
 
 
 def ensure() -> docker.DockerClient:
-    """A client of a running server; installs and starts one when there is none."""
+    """Return a client for a running daemon, installing and starting one if necessary."""
     with machine.locked(machine.STATE, "this machine's container engine"):
         client = connect()
         if client is not None:
             return client
         machine.require({"dockerd": "docker.io", "iptables": "iptables", "nft": "nftables"})
-        # On a machine with an init system the package has just started it.
+        # On a machine with an init system, installing the package has already started the daemon.
         for attempt in range(30):
             client = connect()
             if client is not None:
@@ -40,16 +40,16 @@ def ensure() -> docker.DockerClient:
                 machine.say(f"starting a container engine (log: {machine.STATE}/{NAME}.log)")
                 machine.start(NAME, ["/usr/sbin/dockerd"])
             time.sleep(1)
-    raise machine.LabError(f"no container engine answers; the last words of one are in {machine.STATE}/{NAME}.log")
+    raise machine.LabError(f"the container engine is not responding; see its log in {machine.STATE}/{NAME}.log")
 
 
 def stop() -> None:
-    """Stop the server if a lab started it and nothing else runs in it."""
+    """Stop the daemon if a lab started it and it runs no other containers."""
     client = connect()
     if machine.started(NAME) is None:
         return
     if client is not None and client.containers.list():
-        machine.say("the container engine stays: it runs containers that are not of a lab")
+        machine.say("leaving the container engine running: it has containers that do not belong to a lab")
         return
     machine.stop(NAME)
     machine.say("container engine stopped")

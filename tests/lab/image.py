@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The image of a host: Debian as an installer leaves it, from packages alone."""
+"""The host image: a fresh Debian installation, built from packages only."""
 
 from __future__ import annotations
 
@@ -26,11 +26,11 @@ CHANGES = [
     "ENV container=docker SYSTEMD_CGROUP_ENABLE_LEGACY_FORCE=1",
     "LABEL holdfast.image=host",
 ]
-"""Configuration of the image: cgroup v1 is still good enough for systemd when it is told so."""
+"""Image configuration. systemd still accepts cgroup v1 when it is forced to."""
 
 
 def tag(sources: list[str], options: list[str]) -> str:
-    """The image's tag: a digest of everything that it is made from."""
+    """Return the image's tag, a digest of all its inputs."""
     digest = hashlib.sha256(repr((PACKAGES, CHANGES, sources, options)).encode())
     for file in sorted(RECIPE.iterdir()):
         digest.update(file.read_bytes())
@@ -38,7 +38,7 @@ def tag(sources: list[str], options: list[str]) -> str:
 
 
 def ensure(client: docker.DockerClient, proxy: str) -> str:
-    """The name of the host image, built through the package cache when this machine has none like it."""
+    """Return the host image's name, first building it through the package cache if it does not exist."""
     sources, options = packages.sources(), packages.options()
     name = tag(sources, options)
     with machine.locked(machine.STATE, "the host image"):
@@ -64,7 +64,7 @@ def _command(archive: Path, sources: list[str], options: list[str]) -> list[str]
     return [
         "mmdebstrap",
         "--variant=minbase",
-        # With the package lists, apt knows what it could install: check mode on a fresh host.
+        # Keep the package lists, so that check mode works on a fresh host.
         "--skip=cleanup/apt",
         f"--include={','.join(PACKAGES)}",
         *[f"--aptopt={option.rstrip(';')}" for option in options],

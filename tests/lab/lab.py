@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The verbs of the lab. A `Lab` is a name; what exists of it is asked of the engine each time."""
+"""The lab's commands. A `Lab` is only a name; its current state is queried from the container engine each time."""
 
 from __future__ import annotations
 
@@ -32,13 +32,13 @@ from .machine import LabError, say
 
 T = TypeVar("T")
 USER = "deploy"
-#: The file of a lab whose hosts have a past, with the password of root on one of them.
+#: In a lab with existing software (LIVED=1), the file that holds the root password of one host.
 PASSWORD = "root-password"
 PASTS = Path(__file__).parent / "pasts"
 
 
 def in_parallel(action: Callable[[T], object], items: Iterable[T]) -> None:
-    """Do one thing to all items at once; the first error is raised when all have ended."""
+    """Apply an action to all items in parallel. The first error is raised after all have finished."""
     with ThreadPoolExecutor(max_workers=8) as pool:
         for result in [pool.submit(action, item) for item in items]:
             result.result()
@@ -49,45 +49,45 @@ class Lab:
 
     def __init__(self, name: str) -> None:
         if not re.fullmatch(r"[a-z0-9][a-z0-9-]{0,30}", name):
-            raise LabError(f"LAB={name} can't be a lab's name: use lower-case letters, digits and '-', at most 31")
+            raise LabError(f"LAB={name} is not a valid lab name: use at most 31 lowercase letters, digits and '-'")
         self.name = name
         self.home = Path(os.environ.get("HOLDFAST_LAB_HOME") or machine.CHECKOUT / ".lab").resolve() / name
         self.labels = {"holdfast.lab": name, "holdfast.home": str(self.home)}
 
-    # What exists
+    # Current state
 
     @property
     def _client(self) -> docker.DockerClient:
         client = engine.connect()
         if client is None:
-            raise LabError("no container engine runs, and so no lab: start one with `make lab`")
+            raise LabError("no container engine is running, so no lab is up: start one with `make lab`")
         return client
 
     def _filters(self, home: str | None = None) -> dict[str, str | list[str] | bool]:
-        """What the engine is asked for: this lab's objects, and not those of another checkout's by the same name."""
+        """Return label filters that match this lab's objects, but not those of a same-named lab in another checkout."""
         return {"label": [f"holdfast.lab={self.name}", f"holdfast.home={home or self.home}"]}
 
     def _everything(self, client: docker.DockerClient, home: str | None = None) -> list[Container | Network]:
-        """The lab's containers, the router included, and networks."""
+        """Return the lab's containers, including the router, and its networks."""
         filters = self._filters(home)
-        found: list[Container] = client.containers.list(all=True, filters=filters, ignore_removed=True)
-        return [*found, *client.networks.list(filters=filters)]
+        containers: list[Container] = client.containers.list(all=True, filters=filters, ignore_removed=True)
+        return [*containers, *client.networks.list(filters=filters)]
 
     def containers(self, client: docker.DockerClient) -> dict[str, Container]:
-        """Hosts of the lab by name, running or not."""
-        found: list[Container] = client.containers.list(all=True, filters=self._filters(), ignore_removed=True)
+        """Return the lab's hosts by name, running or not."""
+        containers: list[Container] = client.containers.list(all=True, filters=self._filters(), ignore_removed=True)
         return {
             c.labels["holdfast.host"]: c
-            for c in sorted(found, key=lambda c: str(c.name))
+            for c in sorted(containers, key=lambda c: str(c.name))
             if "holdfast.host" in c.labels
         }
 
     def networks(self, client: docker.DockerClient) -> list[Network]:
-        found: list[Network] = client.networks.list(filters=self._filters())
-        return sorted(found, key=lambda n: str(n.name))
+        networks: list[Network] = client.networks.list(filters=self._filters())
+        return sorted(networks, key=lambda n: str(n.name))
 
     def zones(self, client: docker.DockerClient) -> dict[str, list[IPv4Network]]:
-        """Networks of each zone."""
+        """Return the networks of each zone."""
         zones: dict[str, list[IPv4Network]] = {}
         for item in self.networks(client):
             subnet = IPv4Network(item.attrs["IPAM"]["Config"][0]["Subnet"])
@@ -109,16 +109,18 @@ class Lab:
     # up
 
     def up(self, site: str) -> None:
-        """Bring the lab up; what is there and right is left alone."""
+        """Start the lab. Existing objects that match the site are left unchanged."""
         declared = sites.load(site)
-        runs = self._state().get("site", site)
-        if runs != site:
-            raise LabError(f"lab '{self.name}' is of SITE={runs}: `make lab-down` first, or choose another LAB=")
+        current_site = self._state().get("site", site)
+        if current_site != site:
+            raise LabError(
+                f"lab '{self.name}' uses SITE={current_site}: run `make lab-down` first, or choose another LAB="
+            )
         machine.require({"ssh": "openssh-client", "nft": "nftables", "ss": "iproute2"})
         machine.raise_limit("fs/inotify/max_user_instances", 1024)
         if any(host.node for host in declared.hosts):
-            for name, least in machine.NODES.items():
-                machine.raise_limit(name, least)
+            for name, minimum in machine.NODES.items():
+                machine.raise_limit(name, minimum)
         if "elasticsearch" in declared.services:
             elasticsearch.ensure()
         for service in declared.services.intersection(vendor.SERVICES):
@@ -138,49 +140,53 @@ class Lab:
         say(f"lab '{self.name}' is up: {len(model.hosts)} hosts of site {model.name} in {model.network}")
 
     def live(self) -> None:
-        """Give hosts a past, once: what `pasts/` has for them, as root."""
+        """Install existing software on the hosts by running their scripts in `pasts/` once, as root."""
         self._must_exist()
-        there = self.containers(self._client)
-        pasts = {path.name: path for path in sorted(PASTS.iterdir()) if path.name in there}
-        if not pasts:
-            raise LabError(f"no host of lab '{self.name}' can have a past; those are for {', '.join(_names(PASTS))}")
+        existing = self.containers(self._client)
+        scripts = {path.name: path for path in sorted(PASTS.iterdir()) if path.name in existing}
+        if not scripts:
+            raise LabError(
+                f"no host of lab '{self.name}' has a setup script; they exist for {', '.join(_names(PASTS))}"
+            )
 
         if not (self.home / PASSWORD).exists():
             self._write(PASSWORD, secrets.token_urlsafe())
-        given = {"ROOT_PASSWORD": (self.home / PASSWORD).read_text(encoding="utf-8")}
+        environment = {"ROOT_PASSWORD": (self.home / PASSWORD).read_text(encoding="utf-8")}
 
-        def live(host: str) -> None:
+        def run_script(host: str) -> None:
             once = 'test -e /var/lib/lived || { bash -c "$0" && touch /var/lib/lived; }'
-            done = there[host].exec_run(["sh", "-c", once, pasts[host].read_text(encoding="utf-8")], environment=given)
-            if done.exit_code:
-                said = cast("bytes", done.output).decode(errors="replace")
-                raise LabError(f"{host} can't have its past: {said.strip()[-2000:]}")
+            result = existing[host].exec_run(
+                ["sh", "-c", once, scripts[host].read_text(encoding="utf-8")], environment=environment
+            )
+            if result.exit_code:
+                output = cast("bytes", result.output).decode(errors="replace")
+                raise LabError(f"the setup script failed on {host}: {output.strip()[-2000:]}")
 
-        say(f"giving a past to {', '.join(pasts)}")
-        in_parallel(live, pasts)
+        say(f"adding existing software to {', '.join(scripts)}")
+        in_parallel(run_script, scripts)
 
     def renew(self, host: str) -> None:
-        """Put an empty host in the place of one: as a machine that was installed anew."""
+        """Replace a host with a fresh one, as if the machine had been reinstalled."""
         site = self._must_exist()["site"]
         client = self._client
         container = self.containers(client).get(host)
         if container is None:
-            raise LabError(f"HOST={host} is no host of lab '{self.name}'; known: {', '.join(self.containers(client))}")
+            raise LabError(f"HOST={host} is not in lab '{self.name}'; known: {', '.join(self.containers(client))}")
         with machine.locked(self.home, f"lab '{self.name}'"):
             self._remove_host(client, container)
         self.up(site)
 
     def _check_owner(self, client: docker.DockerClient) -> None:
-        """Names are the machine's: another checkout's lab is in the way, unless that checkout is gone."""
+        """Refuse a name that another checkout's lab uses, unless that checkout is gone. Names are machine-wide."""
         networks = client.networks.list(filters={"label": f"holdfast.lab={self.name}"})
         for home in {Path(item.attrs["Labels"]["holdfast.home"]) for item in networks} - {self.home}:
             if (home / "lab.json").exists():
-                raise LabError(f"a lab '{self.name}' is up already, that of {home}: choose another LAB=")
-            say(f"removing what is left of a lab '{self.name}': its directory {home} is gone")
+                raise LabError(f"a lab '{self.name}' is already running from {home}: choose another LAB=")
+            say(f"removing the leftovers of lab '{self.name}': its directory {home} no longer exists")
             self._remove_objects(client, str(home))
 
     def _prepare_home(self, client: docker.DockerClient, site: str, preferred: IPv4Network, proxy: str) -> None:
-        """The lab's directory: address range, keys, vault password. The range is reserved by its rules in nft."""
+        """Write the lab's address range, keys and vault password. The lab's nftables rules reserve the range."""
         state = self._state()
         if not state:
             self.home.chmod(0o700)
@@ -191,13 +197,13 @@ class Lab:
             self._write("known_hosts", "")
             self._write("vault-password", secrets.token_urlsafe(32) + "\n")
         if not state:
-            # The site's own range is the default lab's, whichever is started first.
+            # The site's own range is reserved for the default lab, regardless of start order.
             reserved = [] if self.name == DEFAULT else [preferred]
             others = network.masqueraded(machine.run(["nft", "list", "ruleset"]))
             others.pop(self._table(), None)
             chosen = network.choose(preferred, [*_networks_in_use(client), *reserved, *others.values()])
             state = {"name": self.name, "site": site, "network": str(chosen)}
-            say(f"lab '{self.name}' takes {chosen}")
+            say(f"lab '{self.name}' uses {chosen}")
         self._write("lab.json", json.dumps({**state, "packages_proxy": proxy}, indent=2) + "\n")
         machine.run(["nft", "-f", "-"], stdin=network.masquerade(self._table(), IPv4Network(state["network"])))
 
@@ -210,10 +216,10 @@ class Lab:
         return "holdfast_" + self.name.replace("-", "_")
 
     def _create_networks(self, client: docker.DockerClient, model: sites.Site) -> None:
-        there = {str(item.name): item.attrs["IPAM"]["Config"][0]["Subnet"] for item in self.networks(client)}
+        existing = {str(item.name): item.attrs["IPAM"]["Config"][0]["Subnet"] for item in self.networks(client)}
         for segment in model.segments:
             name = f"{self.name}-{segment.name}"
-            if name not in there:
+            if name not in existing:
                 client.networks.create(
                     name,
                     ipam=docker.types.IPAMConfig(
@@ -227,9 +233,10 @@ class Lab:
                     labels={**self.labels, "holdfast.zone": segment.zone},
                     check_duplicate=True,
                 )
-            elif there[name] != str(segment.subnet):
+            elif existing[name] != str(segment.subnet):
                 raise LabError(
-                    f"zone network {name} is {there[name]}, the site says {segment.subnet}: `make lab-down` first"
+                    f"zone network {name} is {existing[name]}, but the site declares {segment.subnet}: "
+                    "run `make lab-down` first"
                 )
 
     def _start_router(self, client: docker.DockerClient, model: sites.Site, host_image: str) -> None:
@@ -247,22 +254,22 @@ class Lab:
             container.start()
 
     def _start_hosts(self, client: docker.DockerClient, model: sites.Site, host_image: str, proxy: str) -> None:
-        there = self.containers(client)
-        wanted = {host.name: host for host in model.hosts}
-        for name, container in list(there.items()):
-            host = wanted.get(name)
+        existing = self.containers(client)
+        declared_hosts = {host.name: host for host in model.hosts}
+        for name, container in list(existing.items()):
+            host = declared_hosts.get(name)
             if container.status == "created":
-                reason = "it was never finished"
+                reason = "its creation was interrupted"
             elif host is None:
                 reason = "the site has no such host"
             elif container.labels["holdfast.address"] != str(host.address):
-                reason = f"the site has it at {host.address}"
+                reason = f"its address in the site is {host.address}"
             else:
                 continue
             say(f"removing {name}: {reason}")
-            self._remove_host(client, there.pop(name))
-        missing = [host for host in model.hosts if host.name not in there]
-        stopped = [container for container in there.values() if container.status != "running"]
+            self._remove_host(client, existing.pop(name))
+        missing = [host for host in model.hosts if host.name not in existing]
+        stopped = [container for container in existing.values() if container.status != "running"]
         if missing:
             say(f"creating {', '.join(host.name for host in missing)}")
         if stopped:
@@ -289,7 +296,7 @@ class Lab:
         self._write("known_hosts", "\n".join([*lines, ""]))
 
     def _await(self, addresses: dict[str, str], seconds: float = 90) -> None:
-        """Wait until all these hosts let us log in; one with a past may refuse our key."""
+        """Wait until all these hosts accept an SSH login. A host with existing software may reject our key."""
         lived = (self.home / PASSWORD).exists()
         deadline = time.monotonic() + seconds
 
@@ -302,8 +309,8 @@ class Lab:
                     return
                 if time.monotonic() > deadline:
                     raise LabError(
-                        f"{name} ({address}) does not let us log in after {seconds:.0f} s: {result.stderr.strip()}\n"
-                        f"what it printed: docker logs {self.name}-{name}"
+                        f"cannot log in to {name} ({address}) after {seconds:.0f} s: {result.stderr.strip()}\n"
+                        f"to see its output, run: docker logs {self.name}-{name}"
                     )
                 time.sleep(0.3)
 
@@ -312,7 +319,7 @@ class Lab:
     # down
 
     def down(self) -> None:
-        """Remove the lab; when it was the last one, also the engine and the package cache that a lab started."""
+        """Remove the lab. If it was the last one, also stop the engine and package cache that a lab started."""
         client = engine.connect()
         if not self.home.exists() and (client is None or not self._everything(client)):
             say(f"there is no lab '{self.name}' in {self.home.parent}")
@@ -328,7 +335,7 @@ class Lab:
         home = machine.CHECKOUT / ".lab"
         if home.is_dir() and not any(home.iterdir()):
             home.rmdir()
-        say(f"lab '{self.name}' is gone")
+        say(f"lab '{self.name}' removed")
         with _shared_by_labs(mine=True):
             client = engine.connect()
             if client is None or not client.networks.list(filters={"label": "holdfast.lab"}):
@@ -337,70 +344,70 @@ class Lab:
         say(f"kept: downloaded packages ({machine.STATE}), the host image, .venv; `make clean` removes them")
 
     def clean(self) -> None:
-        """Remove all labs of this checkout and, unless another checkout has one, what labs of this machine share."""
+        """Remove all labs of this checkout and, unless another checkout has a lab, the machine's shared resources."""
         for file in sorted(self.home.parent.glob("*/lab.json")):
             Lab(file.parent.name).down()
         with _shared_by_labs(mine=True):
             client = engine.connect() or (engine.ensure() if shutil.which("dockerd") else None)
             if client is not None and client.networks.list(filters={"label": "holdfast.lab"}):
-                say("packages and host image stay: another checkout has a lab on this machine")
+                say("keeping the packages and host image: another checkout has a lab on this machine")
                 return
             if client is not None:
-                for found in client.images.list(filters={"label": "holdfast.image=host"}):
-                    client.images.remove(str(found.id), force=True)
+                for host_image in client.images.list(filters={"label": "holdfast.image=host"}):
+                    client.images.remove(str(host_image.id), force=True)
             engine.stop()
             shutil.rmtree(machine.STATE, ignore_errors=True)
-            say("downloaded packages and host images are gone")
+            say("downloaded packages and host images removed")
 
     def _remove_objects(self, client: docker.DockerClient, home: str | None = None) -> None:
         state = self._state()
         if state:
             _end_connections(state["network"])
-        everything = self._everything(client, home)
-        containers = [item for item in everything if isinstance(item, Container)]
+        objects = self._everything(client, home)
+        containers = [item for item in objects if isinstance(item, Container)]
         if containers:
             say(f"removing {len(containers)} containers of lab '{self.name}'")
         in_parallel(lambda container: self._remove_host(client, container), containers)
         for volume in client.volumes.list(filters=self._filters(home)):
             volume.remove(force=True)
-        for item in everything:
+        for item in objects:
             if isinstance(item, Network):
                 item.remove()
-        if (state or everything) and shutil.which("nft", path=f"{os.environ.get('PATH')}:/usr/sbin"):
+        if (state or objects) and shutil.which("nft", path=f"{os.environ.get('PATH')}:/usr/sbin"):
             table = self._table()
             machine.run(["nft", "-f", "-"], stdin=f"table ip {table}\ndelete table ip {table}\n")
 
     def _remove_host(self, client: docker.DockerClient, container: Container) -> None:
         container.remove(force=True, v=True)
         for mount in container.attrs.get("Mounts", []):
-            own = mount.get("Name", "").startswith(f"{self.name}-") and mount["Destination"] != hosts.SHARED
-            if mount.get("Type") == "volume" and own:
+            is_own = mount.get("Name", "").startswith(f"{self.name}-") and mount["Destination"] != hosts.SHARED
+            if mount.get("Type") == "volume" and is_own:
                 client.volumes.get(mount["Name"]).remove(force=True)
 
     # status and ssh
 
     def status(self) -> None:
-        """Print the lab: hosts by zone, where they are, what is cut off."""
+        """Print the lab's hosts by zone, with their addresses and any network partitions."""
         state = self._must_exist()
         client = self._client
         router = self._router(client)
         routed = router is not None and router.status == "running"
-        cuts = self._cuts(client) if routed else {}
+        partitions = self._cuts(client) if routed else {}
         proxy = state["packages_proxy"]
-        cached = "answers" if packages.answers(proxy.removeprefix("http://").split(":")[0]) else "does not answer"
+        cached = "is up" if packages.answers(proxy.removeprefix("http://").split(":")[0]) else "is not responding"
         print(f"lab {self.name}   site {state['site']}   network {state['network']}   package cache {proxy} {cached}")
         if not routed:
-            print("the router does not run, so the zones do not reach each other: `make lab` starts it")
+            print("the router is not running, so the zones cannot reach each other: start it with `make lab`")
         print(f"{'zone':<8}{'host':<20}{'address':<18}state")
         for name, container in sorted(
             self.containers(client).items(), key=lambda i: (i[1].labels["holdfast.zone"], i[0])
         ):
             zone = container.labels["holdfast.zone"]
-            cut = f", zone cut off ({cuts[zone]})" if zone in cuts else ""
+            cut = f", zone partitioned ({partitions[zone]})" if zone in partitions else ""
             print(f"{zone:<8}{name:<20}{container.labels['holdfast.address']:<18}{container.status}{cut}")
 
     def ssh_command(self, address: str) -> list[str]:
-        """The command line that logs in to an address of this lab."""
+        """Return the SSH command line for an address of this lab."""
         return [
             *["ssh", "-F", "none", "-i", str(self.home / "id_ed25519"), "-o", "IdentitiesOnly=yes"],
             *["-o", f"UserKnownHostsFile={self.home / 'known_hosts'}", "-o", "StrictHostKeyChecking=yes"],
@@ -408,30 +415,30 @@ class Lab:
         ]
 
     def ssh(self, host: str, command: Sequence[str]) -> int:
-        """Log in to a host, or run a command there; returns ssh's exit status."""
+        """Log in to a host or run a command there, and return the exit status of ssh."""
         self._must_exist()
-        there = self.containers(self._client)
-        if host not in there:
-            raise LabError(f"HOST={host or '?'} is not in lab '{self.name}'; known: {', '.join(there)}")
-        argv = self.ssh_command(there[host].labels["holdfast.address"])
+        existing = self.containers(self._client)
+        if host not in existing:
+            raise LabError(f"HOST={host or '?'} is not in lab '{self.name}'; known: {', '.join(existing)}")
+        argv = self.ssh_command(existing[host].labels["holdfast.address"])
         terminal = ["-t"] if command and sys.stdin.isatty() else []
         return subprocess.run([argv[0], *terminal, *argv[1:], *command], check=False).returncode
 
     def tour(self) -> None:
-        """Print what to try in a lab whose site has been deployed: its own tour.txt, then what any lab has."""
+        """Print commands to try on a deployed site: the site's tour.txt, then those common to all labs."""
         self.status()
         text = sites.INVENTORIES / str(self._state()["site"]) / "tour.txt"
         host, zone = next(iter(self.containers(self._client))), sorted(self.zones(self._client))[-1]
         lines = [
             "",
             *(text.read_text().splitlines() if text.is_file() else []),
-            f"  {'make status':<40}every service on one screen",
-            f"  {'make verify':<40}does every service work?",
+            f"  {'make status':<40}show every service on one screen",
+            f"  {'make verify':<40}check that every service works",
             f"  {f'make ssh HOST={host}':<40}log in; `sudo -i` is allowed",
-            f"  {f'make zone-kill ZONE={zone}':<40}the power of a zone fails; zone-heal brings it back",
-            f"  {f'make zone-cut ZONE={zone}':<40}a zone is cut off from the others; WAY=in or out: one way",
-            f"  {'make site':<40}again: nothing changes",
-            f"  {'make lab-down':<40}remove all of it",
+            f"  {f'make zone-kill ZONE={zone}':<40}simulate a power failure in a zone; zone-heal restores it",
+            f"  {f'make zone-cut ZONE={zone}':<40}partition a zone from the others; WAY=in or out: one direction",
+            f"  {'make site':<40}deploy again: nothing changes",
+            f"  {'make lab-down':<40}remove the lab",
         ]
         make = "make" if self.name == DEFAULT else f"make LAB={self.name}"
         print("\n".join(re.sub(r"^  make", f"  {make}", line) for line in lines))
@@ -439,7 +446,7 @@ class Lab:
     # zones
 
     def _zone(self, client: docker.DockerClient, zone: str) -> list[Container]:
-        """Hosts of a zone; raises LabError for one that the lab does not have."""
+        """Return the hosts of a zone. Raises LabError for an unknown zone."""
         zones = self.zones(client)
         if zone not in zones:
             raise LabError(f"ZONE={zone or '?'} is not in lab '{self.name}'; known: {', '.join(sorted(zones))}")
@@ -449,7 +456,7 @@ class Lab:
         """Run nft on the router."""
         router = self._router(client)
         if router is None or router.status != "running":
-            raise LabError(f"the router of lab '{self.name}' does not run: `make lab` starts it")
+            raise LabError(f"the router of lab '{self.name}' is not running: start it with `make lab`")
         status, output = router.exec_run(["nft", *arguments])
         text = output.decode() if isinstance(output, bytes) else ""
         if status != 0:
@@ -457,52 +464,55 @@ class Lab:
         return text
 
     def _router(self, client: docker.DockerClient) -> Container | None:
-        found = client.containers.list(all=True, filters=self._filters(), ignore_removed=True)
-        return next((container for container in found if "holdfast.router" in container.labels), None)
+        containers = client.containers.list(all=True, filters=self._filters(), ignore_removed=True)
+        return next((container for container in containers if "holdfast.router" in container.labels), None)
 
     def _cuts(self, client: docker.DockerClient) -> dict[str, str]:
-        # The engine of a busy machine may lose what a short program has printed, and this one always prints something.
+        # On a busy machine, the engine can lose the output of a short command. This one always prints something.
         for _ in range(5):
             text = self._nft(client, "-j", "list", "ruleset")
             if text:
                 return network.read_cuts(text)
-        raise LabError(f"the router of lab '{self.name}' does not say which zones are cut off: no output of nft")
+        raise LabError(f"cannot read the partitions from the router of lab '{self.name}': nft returned no output")
 
     def zone_cut(self, zone: str, way: str) -> None:
-        """Cut a zone off from the others."""
+        """Partition a zone from the others."""
         self._must_exist()
         client = self._client
         self._zone(client, zone)
         if way not in network.WAYS:
             raise LabError(f"WAY={way} is unknown; known: {', '.join(network.WAYS)}")
         self._nft(client, network.cut_rules({**self._cuts(client), zone: way}, self.zones(client)))
-        dropped = {"in": "nothing enters it", "out": "nothing leaves it", "both": "nothing enters or leaves it"}
-        say(f"zone {zone} is cut off: {dropped[way]}. Your own SSH still gets there. Undo: make zone-heal ZONE={zone}")
+        dropped = {"in": "inbound traffic", "out": "outbound traffic", "both": "traffic in both directions"}
+        say(
+            f"zone {zone} is partitioned: {dropped[way]} is dropped. You can still reach it over SSH. "
+            f"Undo: make zone-heal ZONE={zone}"
+        )
 
     def zone_kill(self, zone: str) -> None:
-        """Kill all hosts of a zone at once, as when the power fails; they stay down."""
+        """Kill all hosts of a zone at once, as in a power failure. They stay down."""
         self._must_exist()
         client = self._client
         victims = [container for container in self._zone(client, zone) if container.status == "running"]
         in_parallel(lambda container: container.kill(signal="SIGKILL"), victims)
         names = ", ".join(container.labels["holdfast.host"] for container in victims) or "nothing was running"
-        say(f"zone {zone} is dead: {names}. Undo: make zone-heal ZONE={zone}")
+        say(f"zone {zone} is down: {names}. Undo: make zone-heal ZONE={zone}")
 
     def zone_heal(self, zone: str) -> None:
-        """Connect a zone again, start its hosts, and wait until one can log in."""
+        """Reconnect a zone, start its hosts and wait for SSH."""
         self._must_exist()
         client = self._client
         members = self._zone(client, zone)
-        cuts = {name: way for name, way in self._cuts(client).items() if name != zone}
-        self._nft(client, network.cut_rules(cuts, self.zones(client)))
+        partitions = {name: way for name, way in self._cuts(client).items() if name != zone}
+        self._nft(client, network.cut_rules(partitions, self.zones(client)))
         in_parallel(lambda container: container.start(), [c for c in members if c.status != "running"])
         self._await({c.labels["holdfast.host"]: c.labels["holdfast.address"] for c in members})
-        say(f"zone {zone} is whole: {', '.join(c.labels['holdfast.host'] for c in members)}")
+        say(f"zone {zone} is restored: {', '.join(c.labels['holdfast.host'] for c in members)}")
 
 
 def _shared_by_labs(*, mine: bool) -> AbstractContextManager[None]:
-    """Guard the engine and the package cache: many labs may come up on them, one (`mine`) may stop them."""
-    return machine.locked(machine.STATE / "labs", "what the labs of this machine share", shared=not mine)
+    """Lock the engine and package cache: shared for starting a lab, exclusive (`mine`) for stopping them."""
+    return machine.locked(machine.STATE / "labs", "the shared resources of this machine's labs", shared=not mine)
 
 
 def _names(directory: Path) -> list[str]:
@@ -510,7 +520,7 @@ def _names(directory: Path) -> list[str]:
 
 
 def _networks_in_use(client: docker.DockerClient) -> list[IPv4Network]:
-    """Networks that this machine has an address or a route in, and those of the engine."""
+    """Return the networks in which this machine has an address or a route, and the engine's networks."""
     routes = json.loads(machine.run(["ip", "-4", "-j", "route", "show", "table", "all"]) or "[]")
     used = [route["dst"] for route in routes if route["dst"] != "default"]
     for item in client.networks.list():
@@ -519,7 +529,7 @@ def _networks_in_use(client: docker.DockerClient) -> list[IPv4Network]:
 
 
 def _end_connections(cidr: str) -> None:
-    """End this machine's SSH connections into a lab: ansible's persistent ones outlive their play by an hour."""
+    """Close this machine's SSH connections to a lab. Ansible's persistent connections outlive a play by an hour."""
     lines = machine.run(["ss", "-Htnp", "dst", cidr]).splitlines()
     for pid in {int(pid) for line in lines for pid in re.findall(r'\("ssh",pid=(\d+)', line)}:
         try:

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""This machine: programs it needs, processes that outlive us, locks, and progress for people."""
+"""The local machine: required tools, daemons, locks and progress output."""
 
 from __future__ import annotations
 
@@ -18,33 +18,33 @@ from pathlib import Path
 
 CHECKOUT = Path(__file__).resolve().parents[2]
 STATE = Path("/var/cache/holdfast")
-"""What all labs of the machine share: downloaded packages, logs and process ids of what a lab started."""
+"""State shared by all labs on this machine: downloaded packages, and the logs and PID files of their daemons."""
 
 _started = time.monotonic()
 
 
 class LabError(Exception):
-    """Something the person at the terminal can act on; printed without a traceback."""
+    """An error that the user can act on; printed without a traceback."""
 
 
 def say(text: str) -> None:
-    """Print one line of progress, with the seconds since the command began."""
+    """Print a progress line with the seconds since the command started."""
     print(f"[{time.monotonic() - _started:5.1f} s] {text}", file=sys.stderr, flush=True)
 
 
 def run(argv: Sequence[str], *, stdin: str | None = None, what: str = "") -> str:
-    """Run a program and return its standard output; raises LabError with its last words when it fails."""
+    """Run a command and return its standard output. On failure, raises LabError with its last output lines."""
     result = subprocess.run(argv, input=stdin, text=True, capture_output=True, check=False)
     if result.returncode != 0:
-        words = "\n".join((result.stderr or result.stdout).strip().splitlines()[-12:])
-        raise LabError(f"{what or argv[0]} failed (exit {result.returncode}): {words}")
+        last_lines = "\n".join((result.stderr or result.stdout).strip().splitlines()[-12:])
+        raise LabError(f"{what or argv[0]} failed (exit {result.returncode}): {last_lines}")
     return result.stdout
 
 
 def require(programs: dict[str, str]) -> bool:
-    """Install the packages of those programs that are not on this machine; True when there were any.
+    """Install the packages for any missing executables. Return whether any were missing.
 
-    `programs`: program to package.
+    `programs` maps each executable to its package.
     """
     path = os.environ.get("PATH", "") + ":/usr/sbin:/sbin"
     missing = sorted({package for program, package in programs.items() if not shutil.which(program, path=path)})
@@ -59,7 +59,7 @@ def require(programs: dict[str, str]) -> bool:
     return True
 
 
-#: What a kubelet insists on, and hosts can't set: these settings are the machine's (kubernetes/pkg/kubelet/cm).
+#: Sysctls that the kubelet requires (kubernetes/pkg/kubelet/cm). They are machine-wide, so hosts cannot set them.
 NODES = {
     "vm/overcommit_memory": 1,
     "kernel/panic": 10,
@@ -67,16 +67,16 @@ NODES = {
 }
 
 
-def raise_limit(name: str, least: int) -> None:
-    """Raise a limit of the whole machine that many hosts share, when it is lower; `name` is below /proc/sys."""
+def raise_limit(name: str, minimum: int) -> None:
+    """Raise a machine-wide limit that the hosts share, if it is too low. `name` is relative to /proc/sys."""
     file = Path("/proc/sys") / name
-    if int(file.read_text()) < least:
-        file.write_text(str(least))
-        say(f"{name} of this machine is now {least}")
+    if int(file.read_text()) < minimum:
+        file.write_text(str(minimum))
+        say(f"{name} of this machine is now {minimum}")
 
 
 def start(name: str, argv: Sequence[str], *, user: str | None = None) -> int:
-    """Start a daemon that outlives this command and remember it under its name; returns its process id."""
+    """Start a daemon that outlives this command, record its process ID under `name`, and return the ID."""
     STATE.mkdir(parents=True, exist_ok=True)
     with (STATE / f"{name}.log").open("ab") as log:
         process = subprocess.Popen(
@@ -87,18 +87,18 @@ def start(name: str, argv: Sequence[str], *, user: str | None = None) -> int:
 
 
 def started(name: str) -> int | None:
-    """Process id of the daemon that a lab started under this name, if it still runs."""
+    """Return the process ID of the daemon that a lab started under this name, if it is still running."""
     try:
         pid = int((STATE / f"{name}.pid").read_text())
         running = Path(f"/proc/{pid}/stat").read_text().rsplit(")", 1)[1].split()[0] != "Z"
-        own = name in Path(f"/proc/{pid}/cmdline").read_text()
+        matches = name in Path(f"/proc/{pid}/cmdline").read_text()
     except (OSError, ValueError):
         return None
-    return pid if running and own else None
+    return pid if running and matches else None
 
 
 def stop(name: str, seconds: float = 30) -> bool:
-    """Stop the daemon that a lab started under this name; True when there was one."""
+    """Stop the daemon that a lab started under this name. Return whether it was running."""
     pid = started(name)
     if pid is not None:
         os.kill(pid, signal.SIGTERM)
@@ -113,9 +113,9 @@ def stop(name: str, seconds: float = 30) -> bool:
 
 @contextmanager
 def locked(directory: Path, what: str, *, shared: bool = False) -> Iterator[None]:
-    """Hold the only lock on a directory, which is made for it; it vanishes with the process, and with the directory.
+    """Lock a directory, creating it if necessary. The lock is released when the process exits or it is removed.
 
-    Holders of a `shared` lock hold it side by side, and wait only for one that wants it alone.
+    Several processes can hold a `shared` lock at once; they wait only for an exclusive holder.
     """
     kind = fcntl.LOCK_SH if shared else fcntl.LOCK_EX
     while True:
@@ -125,15 +125,15 @@ def locked(directory: Path, what: str, *, shared: bool = False) -> Iterator[None
             try:
                 fcntl.flock(handle, kind | fcntl.LOCK_NB)
             except BlockingIOError:
-                say(f"waiting: another command is at work on {what}")
+                say(f"waiting: another command holds the lock on {what}")
                 fcntl.flock(handle, kind)
-            # Whoever held the lock may have removed the directory: then this lock guards nothing.
+            # The previous holder may have removed the directory, in which case this lock protects nothing.
             if directory.exists() and os.fstat(handle).st_ino == directory.stat().st_ino:
                 try:
                     yield
                 finally:
                     if not shared:
-                        with suppress(OSError):  # goes only when nothing was put into it
+                        with suppress(OSError):  # removed only if empty
                             directory.rmdir()
                 return
         finally:

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Addresses of a lab and the rules that cut its zones apart. Pure: nothing here touches a network."""
+"""A lab's addresses and the rules that partition its zones. Pure: nothing here touches a network."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ TABLE = "lab"
 
 
 def choose(preferred: IPv4Network, taken: Iterable[IPv4Network]) -> IPv4Network:
-    """A /16 for a lab that overlaps nothing in use: the site's own when it is free, else the next one.
+    """Choose an unused /16 for a lab: the site's own if it is free, otherwise the next free one.
 
     Raises LookupError when the private ranges are exhausted.
     """
@@ -29,17 +29,17 @@ def choose(preferred: IPv4Network, taken: Iterable[IPv4Network]) -> IPv4Network:
 
 
 def gateway(subnet: IPv4Network) -> IPv4Address:
-    """The controller's address in a network of a zone: the first."""
+    """Return the controller's address in a zone's network, which is the first address."""
     return subnet.network_address + 1
 
 
 def router(subnet: IPv4Network) -> IPv4Address:
-    """The router's address in a network of a zone: the last."""
+    """Return the router's address in a zone's network, which is the last address."""
     return subnet.broadcast_address - 1
 
 
 def masquerade(table: str, network: IPv4Network) -> str:
-    """nft rules of the machine that let hosts out under its address, and leave traffic between zones alone.
+    """Return the machine's nft rules that masquerade outbound traffic, but not traffic between zones.
 
     The engine's own rule would also rewrite what the router passes from one bridge to the next (br_netfilter).
     """
@@ -55,34 +55,34 @@ table ip {table} {{
 
 
 def masqueraded(ruleset: str) -> dict[str, IPv4Network]:
-    """The networks that tables of `masquerade` are for, by table, from `nft list ruleset` of the machine."""
-    found = re.findall(r"^table ip (\S+) \{\n[^}]*ip saddr (\S+) ip daddr != \2 masquerade$", ruleset, re.MULTILINE)
-    return {table: IPv4Network(cidr) for table, cidr in found}
+    """Return the network of each `masquerade` table, parsed from the machine's `nft list ruleset`."""
+    matches = re.findall(r"^table ip (\S+) \{\n[^}]*ip saddr (\S+) ip daddr != \2 masquerade$", ruleset, re.MULTILINE)
+    return {table: IPv4Network(cidr) for table, cidr in matches}
 
 
 def cut_rules(cuts: Mapping[str, str], zones: Mapping[str, Sequence[IPv4Network]]) -> str:
-    """nft rules of the router, one transaction, for a set of cuts.
+    """Return the router's nft rules for a set of partitions, as one transaction.
 
-    `cuts`: zone to way, as seen from the zone: `in` drops what would enter it, `out` what would leave it. No rule
-    knows of connections, so that established ones are cut as well; traffic inside a zone goes on.
+    `cuts` maps each zone to a direction: `in` drops its inbound traffic, `out` its outbound traffic. The rules are
+    stateless, so they also block established connections. Traffic inside a zone is unaffected.
     """
     lines = [f"table ip {TABLE}", f"delete table ip {TABLE}", f"table ip {TABLE} {{", "    chain cut {"]
     lines.append("        type filter hook forward priority filter; policy accept;")
-    for zone, way in sorted(cuts.items()):
-        own = "{ " + ", ".join(str(subnet) for subnet in zones[zone]) + " }"
-        if way in ("in", "both"):
-            lines.append(f'        ip saddr != {own} ip daddr {own} drop comment "{zone} in"')
-        if way in ("out", "both"):
-            lines.append(f'        ip saddr {own} ip daddr != {own} drop comment "{zone} out"')
+    for zone, direction in sorted(cuts.items()):
+        subnets = "{ " + ", ".join(str(subnet) for subnet in zones[zone]) + " }"
+        if direction in ("in", "both"):
+            lines.append(f'        ip saddr != {subnets} ip daddr {subnets} drop comment "{zone} in"')
+        if direction in ("out", "both"):
+            lines.append(f'        ip saddr {subnets} ip daddr != {subnets} drop comment "{zone} out"')
     return "\n".join([*lines, "    }", "}", ""])
 
 
 def read_cuts(ruleset: str) -> dict[str, str]:
-    """The cuts in force, zone to way, from `nft -j list ruleset` of the router."""
+    """Return the direction of each partitioned zone, parsed from the router's `nft -j list ruleset`."""
     cuts: dict[str, str] = {}
     for item in json.loads(ruleset)["nftables"]:
         comment = item.get("rule", {}).get("comment", "")
         if comment:
-            zone, way = comment.split()
-            cuts[zone] = "both" if zone in cuts else way
+            zone, direction = comment.split()
+            cuts[zone] = "both" if zone in cuts else direction
     return cuts

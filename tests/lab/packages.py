@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Where hosts get packages: the controller's mirrors, through one apt-cacher-ng for all labs of the machine."""
+"""Package sources for hosts: the controller's mirrors, through one apt-cacher-ng shared by all labs."""
 
 from __future__ import annotations
 
@@ -24,7 +24,7 @@ SUITE = "trixie"
 
 
 def mirrors(sources: str) -> tuple[str, str]:
-    """The mirrors for packages and for security updates that an apt configuration names.
+    """Return the main and security mirrors of an apt configuration.
 
     `sources`: the text of all source files, in either of apt's formats. Raises LabError when none is Debian's.
     """
@@ -33,14 +33,14 @@ def mirrors(sources: str) -> tuple[str, str]:
     main = next((url for url in urls if urlsplit(url).path.endswith("/debian")), None)
     if main is None:
         raise machine.LabError(
-            "/etc/apt names no Debian mirror (a URL that ends in /debian) for the hosts to use; add one"
+            "/etc/apt has no Debian mirror (a URL that ends in /debian) for the hosts to use; add one"
         )
     security = next((url for url in urls if "debian-security" in url), None)
     return main, security or f"{main}-security"
 
 
 def sources() -> list[str]:
-    """The lines of a host's sources.list, with the mirrors that this machine's own apt uses."""
+    """Return the lines of a host's sources.list, using this machine's apt mirrors."""
     etc = Path("/etc/apt")
     files = [
         etc / "sources.list",
@@ -56,19 +56,19 @@ def sources() -> list[str]:
 
 
 def options() -> list[str]:
-    """This machine's own settings for how apt judges a mirror's age; hosts use the same mirror."""
+    """Return this machine's apt settings for checking a mirror's age; the hosts use the same mirror."""
     text = machine.run(["apt-config", "dump", "Acquire"])
     return [line for line in text.splitlines() if re.match(r"Acquire::(Check-Valid-Until|Check-Date) ", line)]
 
 
 def upstream_proxy() -> str:
-    """The proxy that this machine's own apt needs to reach its mirrors, or an empty string."""
+    """Return the proxy that this machine's apt uses to reach its mirrors, or an empty string."""
     match = re.search(r'^Acquire::http::Proxy "(.*)";$', machine.run(["apt-config", "dump", "Acquire"]), re.MULTILINE)
     return match[1] if match else ""
 
 
 def configuration(address: str, proxy: str, mirror: Path) -> str:
-    """The text of acng.conf for a cache that listens on an address (and on the loopback)."""
+    """Return acng.conf for a cache that listens on an address and on loopback."""
     lines = [
         f"CacheDir: {machine.STATE}/packages",
         f"LogDir: {machine.STATE}/packages/log",
@@ -78,16 +78,16 @@ def configuration(address: str, proxy: str, mirror: Path) -> str:
         "SupportDir: /usr/lib/apt-cacher-ng",
         "ForeGround: 1",
         "ExThreshold: 30",
-        # What `make mirror` built, as http://.../mirror: artifacts are hundreds of MB, too many for SSH.
+        # Serve the output of `make mirror` at http://.../mirror: artifacts are hundreds of MB, too large for SSH.
         f"LocalDirs: mirror {mirror}",
-        # Sources by https can be reached through it, though not cached.
+        # HTTPS sources pass through without being cached.
         "PassThroughPattern: .*",
     ]
     return "\n".join([*lines, *([f"Proxy: {proxy}"] if proxy else [])]) + "\n"
 
 
 def answers(address: str) -> bool:
-    """Whether something accepts connections on the cache's port."""
+    """Return whether the cache's port accepts connections."""
     try:
         with socket.create_connection((address, PORT), timeout=1):
             return True
@@ -96,18 +96,18 @@ def answers(address: str) -> bool:
 
 
 def ensure(client: docker.DockerClient) -> str:
-    """The URL of the running cache, started when it is not.
+    """Return the cache's URL, starting the cache if necessary.
 
-    It listens on the address of the engine's own bridge: every lab's hosts reach that, the outside does not.
+    It listens on the engine's default bridge, which the hosts of every lab can reach but other machines cannot.
     """
     bridge = client.networks.get("bridge").attrs["IPAM"]["Config"][0]
     address = str(bridge.get("Gateway") or bridge["Subnet"].split("/")[0].rsplit(".", 1)[0] + ".1")
     with machine.locked(machine.STATE, "this machine's package cache"):
         if machine.started(NAME) is None:
             if answers(address):
-                raise machine.LabError(f"port {PORT} of {address} is in use, and not by a package cache of a lab")
+                raise machine.LabError(f"port {PORT} of {address} is in use by a process that is not a lab's cache")
             if machine.require({NAME: NAME}) and Path("/run/systemd/system").exists():
-                # The package has started one for the whole machine, with settings of its own.
+                # Installing the package started a system-wide instance with its own settings.
                 machine.run(["systemctl", "disable", "--now", "--quiet", NAME])
             _start(address)
     return f"http://{address}:{PORT}"
@@ -129,6 +129,6 @@ def _start(address: str) -> None:
 
 
 def stop() -> None:
-    """Stop the cache; what it downloaded stays."""
+    """Stop the cache and keep its downloads."""
     if machine.stop(NAME):
         machine.say("package cache stopped")

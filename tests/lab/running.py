@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A lab that is up, as tests use it: its hosts, ways to reach them, runs of Ansible against it."""
+"""Test interface to a running lab: its hosts, commands on them, and Ansible runs against them."""
 
 from __future__ import annotations
 
@@ -31,7 +31,7 @@ PROGRAMS = Path(sys.executable).parent
 
 @dataclass(frozen=True)
 class RunningLab:
-    """A lab that is up: its hosts' containers by name, and ways to reach them."""
+    """A running lab: its host containers by name, and methods to access them."""
 
     lab: Lab
     site: str
@@ -43,7 +43,7 @@ class RunningLab:
 
     @property
     def home(self) -> Path:
-        """The directory of all labs; HOLDFAST_LAB_HOME."""
+        """The directory that contains all labs (HOLDFAST_LAB_HOME)."""
         return self.lab.home.parent
 
     @property
@@ -54,32 +54,35 @@ class RunningLab:
         return str(self.containers[host].labels["holdfast.address"])
 
     def ssh(self, host: str, command: str, *, check: bool = True) -> subprocess.CompletedProcess[str]:
-        """Run a shell command on a host as the user of the lab, who may use sudo."""
+        """Run a shell command on a host as the lab user, who has sudo."""
         argv = [*self.lab.ssh_command(self.address(host)), command]
         return subprocess.run(argv, stdin=subprocess.DEVNULL, capture_output=True, text=True, check=check, timeout=120)
 
     def run(self, host: str, command: str, stdin: str = "", *, check: bool = True, timeout: float = 60) -> str:
-        """What a shell command prints on a host as root, by way of the engine: a twentieth of what SSH costs, and no
-        cut reaches it. Raises LabError with what it complained of; without check, a failure prints what it printed."""
+        """Run a shell command as root on a host and return its output.
+
+        Uses `docker exec`, which is 20 times faster than SSH and unaffected by partitions. On failure, raises LabError
+        with the error output; without `check`, returns the output instead.
+        """
         argv = ["docker", "exec", "-i", str(self.containers[host].name), "bash", "-c", command]
-        done = subprocess.run(argv, input=stdin, capture_output=True, text=True, check=False, timeout=timeout)
-        if done.returncode and check:
+        result = subprocess.run(argv, input=stdin, capture_output=True, text=True, check=False, timeout=timeout)
+        if result.returncode and check:
             raise LabError(
-                f"{host}: {command[:200]}: exit {done.returncode}: {done.stderr.strip() or done.stdout.strip()}"
+                f"{host}: {command[:200]}: exit {result.returncode}: {result.stderr.strip() or result.stdout.strip()}"
             )
-        return done.stdout
+        return result.stdout
 
     def secret(self, path: str) -> str:
-        """A secret of the lab's site, as its owner would read it."""
+        """Read a secret of the lab's site, as its owner would."""
         return str(self.evaluated(f"lookup('holdfast.platform.secret', '{path}')"))
 
     def credential(self, path: str) -> tuple[str, str]:
-        """User and password of today, as a program would find them in its file."""
-        found = self.evaluated(f"lookup('holdfast.platform.credentials', [{{'secret': '{path}'}}]) | first")
-        return str(found["user"]), str(found["password"])
+        """Return the current user and password, as an application would read them from its credential file."""
+        credentials = self.evaluated(f"lookup('holdfast.platform.credentials', [{{'secret': '{path}'}}]) | first")
+        return str(credentials["user"]), str(credentials["password"])
 
     def evaluated(self, expression: str) -> Any:
-        """What an expression of the lab's site comes to."""
+        """Evaluate a Jinja expression in the lab's inventory."""
         argv = [
             "ansible",
             "-i",
@@ -91,22 +94,22 @@ class RunningLab:
             json.dumps({"msg": f"{{{{ {expression} }}}}"}),
         ]
         environment = self.environment(ANSIBLE_STDOUT_CALLBACK="ansible.builtin.oneline")
-        said = subprocess.run(argv, cwd=ROOT, env=environment, capture_output=True, text=True, check=True).stdout
-        return json.loads(said.split("=>", 1)[1])["msg"]
+        output = subprocess.run(argv, cwd=ROOT, env=environment, capture_output=True, text=True, check=True).stdout
+        return json.loads(output.split("=>", 1)[1])["msg"]
 
     def group(self, name: str) -> list[str]:
-        """Hosts of a group of the inventory, sorted."""
+        """Return the sorted hosts of an inventory group."""
         argv = ["ansible", "-i", str(self.inventory), name, "--list-hosts"]
-        shown = subprocess.run(
+        output = subprocess.run(
             argv, cwd=ROOT, env=self.environment(), capture_output=True, text=True, check=True
         ).stdout
-        return sorted(shown.split()[2:])  # after "hosts (3):"
+        return sorted(output.split()[2:])  # after "hosts (3):"
 
     def environment(self, **more: str) -> dict[str, str]:
-        """The environment of a run from this checkout; nothing of the caller's own settings for Ansible and make."""
-        others = ("ANSIBLE_", "HOLDFAST_", "MAKE", "MFLAGS")
-        kept = {name: value for name, value in os.environ.items() if not name.startswith(others)}
-        return kept | {
+        """Return the environment for a run from this checkout, without the caller's Ansible and make settings."""
+        ignored_prefixes = ("ANSIBLE_", "HOLDFAST_", "MAKE", "MFLAGS")
+        inherited = {name: value for name, value in os.environ.items() if not name.startswith(ignored_prefixes)}
+        return inherited | {
             "ANSIBLE_CONFIG": str(ROOT / "ansible.cfg"),
             "HOLDFAST_LAB": self.name,
             "HOLDFAST_LAB_HOME": str(self.home),
@@ -119,11 +122,11 @@ class RunningLab:
         return self.command(PROGRAMS / "ansible-playbook", "-i", self.inventory, playbook, *options, **environment)
 
     def make(self, *arguments: str) -> subprocess.CompletedProcess[str]:
-        """Run make in the checkout against the lab, as a person types it."""
+        """Run make in the checkout against the lab, as a user would."""
         return self.command("make", f"LAB={self.name}", f"SITE={self.site}", *arguments)
 
     def command(self, *argv: Path | str, **environment: str) -> subprocess.CompletedProcess[str]:
-        """Run a program in the checkout, with the lab's settings."""
+        """Run a command in the checkout with the lab's settings."""
         return subprocess.run(
             argv,
             cwd=ROOT,
@@ -136,9 +139,12 @@ class RunningLab:
         )
 
     def killed(self, playbook: Path, *options: str, when: str | Callable[[str], bool], after: float = 0) -> str:
-        """Run a playbook, and kill the controller with all that it started: `after` seconds after it said something, or
-        after something came true of what it had said. Returns that; raises LabError when it ended before."""
-        ripe = when if callable(when) else lambda said: when in said
+        """Run a playbook, then kill the controller and all its descendants. Return the output so far.
+
+        The kill happens `after` seconds after the output contains the string `when` or satisfies the predicate `when`.
+        Raises LabError if the run ends before that.
+        """
+        should_kill = when if callable(when) else lambda output: when in output
         argv: list[Path | str] = [PROGRAMS / "ansible-playbook", "-i", self.inventory, playbook, *options]
         with tempfile.NamedTemporaryFile("w") as out:
             run = subprocess.Popen(
@@ -146,14 +152,14 @@ class RunningLab:
                 stderr=subprocess.STDOUT, start_new_session=True,
             )  # fmt: skip
             try:
-                end = time.monotonic() + 900
+                deadline = time.monotonic() + 900
                 while True:
-                    over = run.poll() is not None or time.monotonic() > end
-                    said = Path(out.name).read_text(encoding="utf-8", errors="replace")
-                    if ripe(said):
+                    finished = run.poll() is not None or time.monotonic() > deadline
+                    output = Path(out.name).read_text(encoding="utf-8", errors="replace")
+                    if should_kill(output):
                         break
-                    if over:
-                        raise LabError(f"{playbook.name} could not be killed in time: {said[-3000:]}")
+                    if finished:
+                        raise LabError(f"{playbook.name} could not be killed in time: {output[-3000:]}")
                     time.sleep(0.05)
                 time.sleep(after)
             finally:
@@ -161,24 +167,27 @@ class RunningLab:
                     with suppress(ProcessLookupError):
                         os.kill(pid, signal.SIGKILL)
                 run.wait()
-        return said
+        return output
 
     def stop(self, host: str) -> None:
-        """Kill a host, as when its power fails."""
+        """Kill a host, as in a power failure."""
         self.containers[host].kill(signal="SIGKILL")
 
     def start(self, host: str, seconds: float = 60) -> None:
-        """Start a host again and wait until one can log in."""
+        """Start a host and wait for SSH."""
         self.containers[host].start()
         deadline = time.monotonic() + seconds
         while self.ssh(host, "true", check=False).returncode:
-            assert time.monotonic() < deadline, f"{host} does not let us log in {seconds:.0f} s after its start"
+            assert time.monotonic() < deadline, f"cannot log in to {host} {seconds:.0f} s after starting it"
             time.sleep(0.5)
 
 
 def _family(pid: int) -> list[int]:
-    """A process and all that it started. The workers of Ansible are in sessions of their own, so a group holds no more
-    than the first of them, and one that outlives it waits for ever to tell its result."""
+    """Return a process and all its descendants.
+
+    Ansible's workers run in their own sessions, so the process group contains only the parent. An orphaned worker
+    would wait forever to deliver its result.
+    """
     try:
         children = Path(f"/proc/{pid}/task/{pid}/children").read_text(encoding="ascii").split()
     except OSError:
@@ -187,7 +196,7 @@ def _family(pid: int) -> list[int]:
 
 
 def running(name: str = "") -> RunningLab:
-    """The lab of that name, or the one that HOLDFAST_LAB names; raises LabError when it is not up."""
+    """Return the named lab, or the one in HOLDFAST_LAB. Raises LabError if it is not up."""
     lab = Lab(name or os.environ.get("HOLDFAST_LAB") or DEFAULT)
     state = lab.home / "lab.json"
     client = engine.connect()

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Hosts and zones of a lab, from the same code that the inventory plugin runs: names and addresses have one source."""
+"""A lab's hosts and zones, built by the inventory plugin's code so that names and addresses have a single source."""
 
 from __future__ import annotations
 
@@ -24,7 +24,7 @@ MIRROR = mirror.default()
 
 @dataclass(frozen=True)
 class Segment:
-    """One network of the lab: a zone's, or one tier's of a zone."""
+    """One network of the lab, for a zone or for one tier of a zone."""
 
     zone: str
     tier: str
@@ -37,7 +37,7 @@ class Segment:
 
 @dataclass(frozen=True)
 class Host:
-    """node: whether it runs containers of its own, for which a host needs more of the machine."""
+    """A lab host. node: whether it runs its own containers, which needs more access to the machine."""
 
     name: str
     zone: str
@@ -48,7 +48,7 @@ class Host:
 
 @dataclass(frozen=True)
 class Site:
-    """What the lab builds. Every host's address lies in its segment, every segment in the network."""
+    """The site that the lab builds. Each host's address is in its segment, and each segment is in the network."""
 
     name: str
     domain: str
@@ -59,22 +59,22 @@ class Site:
 
 
 def load(site: str, network: str | None = None) -> Site:
-    """The lab's site from inventories/<site>/site.yml, its addresses moved to another network if one is given.
+    """Load a lab's site from inventories/<site>/site.yml, moving its addresses to `network` if that is set.
 
-    site: also the path of another directory.
-    Raises LabError for a site that is unknown, not a lab, or wrong.
+    site: can also be the path of another directory.
+    Raises LabError if the site is unknown, invalid or not a lab.
     """
     file = INVENTORIES / site / "site.yml"
     try:
         if not file.is_file():
-            raise machine.LabError(f"SITE={site} is unknown: there is no {file}; known labs: {_known()}")
+            raise machine.LabError(f"SITE={site} is unknown: {file} does not exist; known labs: {_known()}")
         catalogue.bring(file.parent / "roles")
         model = site_model.build(read(file), catalogue.load(), str(file))
         if not model.lab or model.network is None:
-            raise machine.LabError(f"SITE={site} is no lab but has hosts of its own; known labs: {_known()}")
+            raise machine.LabError(f"SITE={site} is not a lab: it has its own hosts; known labs: {_known()}")
         return parse(site_model.rebase(model, network) if network else model)
     except InvalidError as error:
-        raise machine.LabError(f"the site model can't work:\n{error}") from error
+        raise machine.LabError(f"the site model is invalid:\n{error}") from error
 
 
 def _known() -> str:
@@ -83,7 +83,7 @@ def _known() -> str:
 
 
 def parse(model: site_model.Site) -> Site:
-    """The segments and hosts of a site model; its own checks say that every address lies in its zone."""
+    """Return the segments and hosts of a site model, which has already checked that each address is in its zone."""
     segments = tuple(
         Segment(zone, tier, IPv4Network(cidr))
         for zone, networks in sorted(model.zones.items())

@@ -1,10 +1,10 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Lay down a service that works before anything is filled in: ``python -m tests.new_service shop``.
+"""Scaffold a new service that works without any edits: ``python -m tests.new_service shop``.
 
-The files beside this one are what it starts as; NAME stands for its name, in them and in their paths. They are here and
-not in ``meta/`` because the archive of the collection leaves ``tests/`` out.
+The files in this directory are the templates; NAME in their content and paths is replaced by the service name. They are
+here rather than in ``meta/`` because the collection archive excludes ``tests/``.
 """
 
 from __future__ import annotations
@@ -22,41 +22,41 @@ from ansible_collections.holdfast.platform.plugins.plugin_utils._site import fac
 
 FILES = Path(__file__).parent
 PARTS = ("roles", "molecule")
-#: What variables, tags and groups of Ansible or of a site are called.
+#: Names that Ansible or a site already uses for variables, tags and groups.
 RESERVED = {"ansible", "localhost", *catalogue.RESERVED, *facts.WORDS, *plays.SPECIAL}
 GROUPS = ("pool_", "tier_", "zone_")
 
 
 def refused(name: str, root: Path) -> str:
-    """Why a service can't have this name in a checkout; empty when it can."""
+    """Return why a service cannot have this name in a checkout, or an empty string if it can."""
     if not name:
         return "name the service, such as NAME=shop"
     if not re.fullmatch("[a-z][a-z0-9_]*", name):
-        return "a name has lower-case letters, digits and _, a letter first"
+        return "a name must start with a letter and contain only lowercase letters, digits and _"
     if name in RESERVED:
-        return "Ansible or the site has another use for this word"
+        return "this name is reserved by Ansible or the site"
     if name.startswith(GROUPS):
-        return f"groups of hosts of a site begin with {', '.join(GROUPS)}"
+        return f"these prefixes are reserved for the site's host groups: {', '.join(GROUPS)}"
     if yaml.safe_load(name) != name:
         return f"YAML reads it as {yaml.safe_load(name)}"
     taken = next((f"{part}/{name}" for part in PARTS if (root / part / name).exists()), None)
-    return f"{taken} is there already" if taken else ""
+    return f"{taken} already exists" if taken else ""
 
 
 def lay_down(name: str, root: Path) -> list[Path]:
-    """Write the files of a new service into a checkout, and return their paths there."""
-    made = []
+    """Write the files of a new service into a checkout and return their relative paths."""
+    created = []
     for part in PARTS:
         for source in sorted(path for path in (FILES / part).rglob("*") if path.is_file()):
             path = Path(str(source.relative_to(FILES)).replace("NAME", name))
             (root / path).parent.mkdir(parents=True, exist_ok=True)
             (root / path).write_text(source.read_text(encoding="utf-8").replace("NAME", name), encoding="utf-8")
-            made.append(path)
-    return made
+            created.append(path)
+    return created
 
 
 def main(name: str, root: Path = ROOT) -> int:
-    """Make the service, or say why not (2)."""
+    """Create the service, or print why it cannot be created and return 2."""
     if reason := refused(name, root):
         print(f"error: NAME={name}: {reason}", file=sys.stderr)
         return 2

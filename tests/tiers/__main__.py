@@ -21,42 +21,42 @@ TIERS = ("fast", "default", "ci", "changed", "everything", "lint", "sanity", "un
 
 
 def parse(argv: Sequence[str]) -> argparse.Namespace:
-    """What follows `--` goes to the tool of a tier that has only one."""
+    """Parse the command line. In a single-tool tier, arguments after `--` are passed to that tool."""
     parser = argparse.ArgumentParser(prog="python -m tests.tiers", description=__doc__)
     parser.add_argument("tier", choices=TIERS)
     parser.add_argument("--lab", default="", help="name of the lab")
     parser.add_argument("--scenario", default="", help="for `molecule`: names, separated by commas or spaces")
     parser.add_argument("--since", default="HEAD", help="for `changed`: a commit")
     parser.add_argument("--on", default="", choices=["", "newest", "older"], help="for `unit`: which Pythons")
-    parser.add_argument("--reports", type=Path, default=steps.ROOT / ".cache/reports", help="where JUnit files go")
+    parser.add_argument("--reports", type=Path, default=steps.ROOT / ".cache/reports", help="directory for JUnit files")
     end = argv.index("--") if "--" in argv else len(argv)
     return parser.parse_args(argv[:end], argparse.Namespace(arguments=argv[end + 1 :]))
 
 
-def planned(given: argparse.Namespace) -> list[steps.Step]:
-    """Raises LookupError for an unknown scenario or commit."""
-    lab = given.lab or plan.LAB
-    match given.tier:
+def planned(options: argparse.Namespace) -> list[steps.Step]:
+    """Return the steps of the selected tier. Raises LookupError for an unknown scenario or commit."""
+    lab = options.lab or plan.LAB
+    match options.tier:
         case "changed":
-            found = changed.since(given.since)
-            print(*changed.explain(found), sep="\n")
-            return plan.changed(list(found.scenarios), list(found.integration), lab)
+            affected = changed.since(options.since)
+            print(*changed.explain(affected), sep="\n")
+            return plan.changed(list(affected.scenarios), list(affected.integration), lab)
         case "molecule":
             usual = scenarios.load() if os.environ.get("HOLDFAST_TEST_FULL") else ["site", "site_faults"]
-            return plan.molecule(given.scenario.replace(",", " ").split() or list(usual), lab, given.arguments)
+            return plan.molecule(options.scenario.replace(",", " ").split() or list(usual), lab, options.arguments)
         case "integration":
-            return [steps.integration(given.arguments, lab=given.lab)]
+            return [steps.integration(options.arguments, lab=options.lab)]
         case "sanity":
-            return [steps.sanity(given.arguments)]
+            return [steps.sanity(options.arguments)]
         case "unit":
-            return plan.unit(given.arguments, given.on)
+            return plan.unit(options.arguments, options.on)
         case "fast" | "lint":
-            return {"fast": plan.fast, "lint": plan.lint}[given.tier]()
-    return {"default": plan.default, "ci": plan.ci, "everything": plan.everything}[given.tier](lab)
+            return {"fast": plan.fast, "lint": plan.lint}[options.tier]()
+    return {"default": plan.default, "ci": plan.ci, "everything": plan.everything}[options.tier](lab)
 
 
 def no_lab() -> str:
-    """Say why this machine cannot run a lab; empty when it can. Starts a container engine if none is running."""
+    """Return why this machine cannot run a lab; empty if it can. Starts a container engine if none is running."""
     if os.geteuid() != 0:
         return "a lab needs root"
     try:
@@ -67,21 +67,21 @@ def no_lab() -> str:
 
 
 def main(argv: Sequence[str]) -> int:
-    """Return 0 when nothing failed, 1 when a test did, and 2 when the tier could not start."""
-    start, given = time.monotonic(), parse(argv)
+    """Return 0 if nothing failed, 1 if a test failed, and 2 if the tier could not start."""
+    start, options = time.monotonic(), parse(argv)
     try:
-        todo = planned(given)
+        todo = planned(options)
     except LookupError as error:
         print(f"error: {error}", file=sys.stderr)
         return 2
     if any(step.lab and not step.missing for step in todo) and (reason := no_lab()):
-        # A tier that exists for its labs must not pass without them.
-        if given.tier not in ("default", "changed"):
+        # A tier whose purpose is to run lab tests must not pass without them.
+        if options.tier not in ("default", "changed"):
             print(f"error: {reason}", file=sys.stderr)
             return 2
         todo = plan.skip_labs(todo, reason)
     (steps.ROOT / ".cache").mkdir(exist_ok=True)
-    results = list(runner.run(todo, given.reports.resolve()))
+    results = list(runner.run(todo, options.reports.resolve()))
     print("", *report.table(results, time.monotonic() - start), sep="\n")
     return int(any(result.failed for result in results))
 

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Which steps each tier has. docs/development.md describes the tiers."""
+"""The steps of each tier. docs/development.md describes the tiers."""
 
 from __future__ import annotations
 
@@ -13,12 +13,12 @@ from tests import scenarios
 from tests.tiers import steps
 from tests.tiers.steps import Step
 
-#: The lab of scenarios, unless LAB names another.
+#: The default lab for scenarios; LAB overrides it.
 LAB = "molecule"
 
 
 def fast() -> list[Step]:
-    """What needs no Ansible process, no root and no containers."""
+    """Return the steps that need no Ansible process, root or containers."""
     return [steps.mypy(), steps.ruff(), steps.unit("unit", "-m", "not ansible")]
 
 
@@ -27,22 +27,22 @@ def lint() -> list[Step]:
 
 
 def without_lab() -> list[Step]:
-    """All that needs no lab. Of the steps that run side by side, the longest start first."""
+    """Return all steps that need no lab. Among parallel steps, the longest start first."""
     with_ansible = steps.unit("unit, with Ansible", "-m", "ansible", append=True)
     shared = [steps.sanity(), steps.ansible_lint(), steps.docs(), steps.yamllint(), steps.actionlint()]
     return [*fast(), with_ansible, *shared]
 
 
 def unit(arguments: Sequence[str], on: str = "") -> list[Step]:
-    """on: `newest` or `older` for those Pythons alone."""
+    """Return the unit test steps. on: `newest` or `older` to run only on those Python versions."""
     every = bool(os.environ.get("HOLDFAST_TEST_FULL"))
     newest = [] if on == "older" else [steps.unit("unit", *arguments)]
     return [*newest, *([] if on == "newest" else steps.unit_on_older_pythons(arguments, every=every))]
 
 
 def molecule(names: Sequence[str], lab: str = LAB, arguments: Sequence[str] = ()) -> list[Step]:
-    """Raises LookupError for an unknown scenario."""
-    return [steps.scenario(one, lab, arguments) for one in scenarios.select(names)]
+    """Return a step for each scenario. Raises LookupError for an unknown scenario."""
+    return [steps.scenario(scenario, lab, arguments) for scenario in scenarios.select(names)]
 
 
 def default(lab: str = LAB) -> list[Step]:
@@ -54,7 +54,7 @@ def ci(lab: str = LAB) -> list[Step]:
 
 
 def changed(names: Sequence[str], integration: Sequence[str], lab: str = LAB) -> list[Step]:
-    """names: of scenarios. integration: files of integration tests."""
+    """Return the steps for a change. names: scenario names. integration: integration test files."""
     return [*without_lab(), *([steps.integration(integration)] if integration else []), *molecule(names, lab)]
 
 
@@ -64,5 +64,5 @@ def everything(lab: str = LAB) -> list[Step]:
 
 
 def skip_labs(planned: Sequence[Step], reason: str) -> list[Step]:
-    """Mark the steps that need a lab as impossible on this machine."""
+    """Mark the steps that need a lab as skipped on this machine."""
     return [replace(step, missing=reason) if step.lab else step for step in planned]

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Results of steps, and the table that every tier ends with."""
+"""Step results, and the summary table printed at the end of every tier."""
 
 from __future__ import annotations
 
@@ -25,9 +25,9 @@ class Result:
 
 
 def read(name: str, directory: Path, status: int, seconds: float) -> Result:
-    """Collect what a step wrote to its report directory.
+    """Collect the results from a step's report directory.
 
-    That is JUnit XML files, `failed.txt` and `skipped.txt` with one paragraph for each reason, and pytest-cov's
+    Reads JUnit XML files, `failed.txt` and `skipped.txt` with one paragraph for each reason, and pytest-cov's
     `coverage.cobertura`. A step without test cases counts as one test. A non-zero exit status is always a failure.
     """
     passed, failed, skipped = 0, _paragraphs(directory / "failed.txt"), []

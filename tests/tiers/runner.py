@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Run steps. A failure stops no other step, so a tier runs the same tests every time."""
+"""Run steps. A failed step does not stop the others, so a tier runs the same tests every time."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ from tests.tiers.steps import REPORTS, ROOT, Step
 
 
 def run(steps: Sequence[Step], reports: Path) -> Iterator[report.Result]:
-    """Yield the result of each step, in order. Adjacent `shared` steps run side by side, one for each core."""
+    """Yield the result of each step, in order. Adjacent `shared` steps run in parallel, one per core."""
     for shared, group in groupby(steps, key=lambda step: step.shared):
         if shared:
             with ThreadPoolExecutor(len(os.sched_getaffinity(0))) as pool:
@@ -48,7 +48,7 @@ def _execute(step: Step, reports: Path, output: IO[bytes] | None) -> report.Resu
         return report.Result(step.name, skipped=[step.missing])
     if step.lock is None:
         return _commands(step, reports, output)
-    # Before the report directory is cleared: it holds the state of the run that has the lock.
+    # Lock before clearing the report directory, which contains the state of the run that holds the lock.
     with step.lock.open("w") as lock:
         try:
             fcntl.flock(lock, fcntl.LOCK_EX | fcntl.LOCK_NB)
@@ -61,8 +61,10 @@ def _commands(step: Step, reports: Path, output: IO[bytes] | None) -> report.Res
     directory = reports / re.sub(r"[^\w.]+", "-", step.name)
     shutil.rmtree(directory, ignore_errors=True)
     directory.mkdir(parents=True)
-    own = {"HOLDFAST_REPORTS": REPORTS, **step.environment}
-    environment = os.environ | {name: value.replace(REPORTS, str(directory)) for name, value in own.items()}
+    step_environment = {"HOLDFAST_REPORTS": REPORTS, **step.environment}
+    environment = os.environ | {
+        name: value.replace(REPORTS, str(directory)) for name, value in step_environment.items()
+    }
 
     def call(command: Sequence[str]) -> int:
         argv = [word.replace(REPORTS, str(directory)) for word in command]

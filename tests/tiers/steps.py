@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The steps that tiers are made of: a command, and what it needs from the machine."""
+"""The steps of the tiers: commands and their prerequisites."""
 
 from __future__ import annotations
 
@@ -16,10 +16,10 @@ from pathlib import Path
 from tests import scenarios
 
 ROOT = Path(__file__).parents[2]
-#: In a command, stands for the directory of the step's reports. The environment has it as HOLDFAST_REPORTS.
+#: Placeholder in commands for the step's report directory, which is also exported as HOLDFAST_REPORTS.
 REPORTS = "{reports}"
 PYTEST = ("-m", "pytest", "-q", f"--junitxml={REPORTS}/junit.xml")
-#: What runs with each supported ansible-core. The other unit tests are of the checkout's own tools.
+#: Tests that run with each supported ansible-core. The other unit tests cover the development tools.
 SHIPPED = ("tests/unit/cli", "tests/unit/plugins", "tests/unit/roles")
 
 
@@ -27,9 +27,9 @@ SHIPPED = ("tests/unit/cli", "tests/unit/plugins", "tests/unit/roles")
 class Step:
     """One row of the table.
 
-    commands: run in order, until one fails. cleanup: runs afterwards in any case. lab: it needs root and a container
-    engine. shared: it keeps one core busy at most, and may run beside its like. missing: why it cannot run here.
-    lock: a file that only one run at a time can hold.
+    commands: run in order until one fails. cleanup: always runs afterward. lab: needs root and a container engine.
+    shared: uses at most one core and can run in parallel with other such steps. missing: why it cannot run here.
+    lock: a file that only one run at a time can lock.
     """
 
     name: str
@@ -45,8 +45,8 @@ class Step:
 def host_scripts(root: Path = ROOT) -> list[str]:
     """List the Python scripts that roles install on hosts. Most have no suffix, so linters do not find them."""
     files = sorted(path for path in root.glob("roles/*/files/**/*") if path.is_file() and path.suffix != ".pyc")
-    found = (path for path in files if path.suffix == ".py" or b"python" in _shebang(path))
-    return [str(path.relative_to(root)) for path in found]
+    scripts = (path for path in files if path.suffix == ".py" or b"python" in _shebang(path))
+    return [str(path.relative_to(root)) for path in scripts]
 
 
 def _shebang(path: Path) -> bytes:
@@ -76,12 +76,12 @@ def actionlint() -> Step:
     if shutil.which("actionlint"):
         return Step("actionlint", [("actionlint",)], shared=True)
     prefix = ROOT / ".cache/actionlint"
-    program = prefix / "bin/actionlint"
-    if program.exists():
-        return Step("actionlint", [(str(program),)], shared=True)
+    executable = prefix / "bin/actionlint"
+    if executable.exists():
+        return Step("actionlint", [(str(executable),)], shared=True)
     install = ("micromamba", "create", "--quiet", "--yes", f"--prefix={prefix}", "--channel=conda-forge", "actionlint")
     missing = "" if shutil.which("micromamba") else "this machine has no actionlint, and no micromamba to install it"
-    return Step("actionlint", [install, (str(program),)], shared=True, missing=missing)
+    return Step("actionlint", [install, (str(executable),)], shared=True, missing=missing)
 
 
 def docs() -> Step:
@@ -94,7 +94,7 @@ def sanity(arguments: Sequence[str] = ()) -> Step:
 
 
 def unit(name: str, *arguments: str, append: bool = False) -> Step:
-    """Unit tests on the Python of `.venv`, with coverage. append: add to the coverage of the step before."""
+    """Unit tests on the Python of `.venv`, with coverage. append: add to the previous step's coverage."""
     coverage = ("--cov", f"--cov-report=xml:{REPORTS}/coverage.cobertura", *(["--cov-append"] if append else []))
     return Step(name, [(sys.executable, *PYTEST, "-n", "auto", *coverage, *arguments)])
 

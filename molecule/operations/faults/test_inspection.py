@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""`status`, `backup list` and `connect`, against what the services themselves say."""
+"""Check `status`, `backup list` and `connect` against the state that the services report."""
 
 from __future__ import annotations
 
@@ -14,38 +14,40 @@ from tests.waiting import eventually
 
 @pytest.mark.smoke
 def test_status_names_the_real_leaders_and_their_replicas(holdfast: Holdfast) -> None:
-    found = holdfast.services()
-    for name in {"postgresql", "redis", "consul", "elasticsearch"} & found.keys():
-        assert found[name]["leader"] == services.load(name, holdfast.lab).leader()
-        assert [one["zone"] for one in found[name]["members"]] == ["a", "b", "c"]
-        assert found[name]["last_backup"]
-        assert found[name]["certificate_expires"]
+    status = holdfast.services()
+    for name in {"postgresql", "redis", "consul", "elasticsearch"} & status.keys():
+        assert status[name]["leader"] == services.load(name, holdfast.lab).leader()
+        assert [member["zone"] for member in status[name]["members"]] == ["a", "b", "c"]
+        assert status[name]["last_backup"]
+        assert status[name]["certificate_expires"]
     for name in ("etcd", "postgresql", "redis"):
-        assert [one["lag"] is None for one in found[name]["members"]] == [
-            one["leader"] for one in found[name]["members"]
+        assert [member["lag"] is None for member in status[name]["members"]] == [
+            member["leader"] for member in status[name]["members"]
         ]
 
 
 @pytest.mark.smoke
 def test_backup_list_has_every_repository_and_the_recovery_window(holdfast: Holdfast) -> None:
-    found = {(one["service"], one["repository"]): one for one in holdfast.json("backup", "list")["repositories"]}
+    repositories = {
+        (entry["service"], entry["repository"]): entry for entry in holdfast.json("backup", "list")["repositories"]
+    }
     for service in ("etcd", "postgresql", "redis"):
         for repository in ("backup-a1", "backup-b1"):
-            one = found[service, repository]
-            assert one["backups"]
-            assert one["earliest"] <= one["backups"][0]["time"] <= one["latest"]
-            assert one["point_in_time"] == (service == "postgresql")
-    assert not [one for one in found.values() if one["error"] or not one["backups"]]
+            entry = repositories[service, repository]
+            assert entry["backups"]
+            assert entry["earliest"] <= entry["backups"][0]["time"] <= entry["latest"]
+            assert entry["point_in_time"] == (service == "postgresql")
+    assert not [entry for entry in repositories.values() if entry["error"] or not entry["backups"]]
 
 
 @pytest.mark.smoke
 def test_connect_prints_a_command_that_works_and_the_password_only_on_request(holdfast: Holdfast) -> None:
-    shown = holdfast.json("connect", "postgresql", "--user", "app_rw", "--show-password")
-    assert shown["password"] not in holdfast("connect", "postgresql", "--user", "app_rw", "-vvvv")
+    details = holdfast.json("connect", "postgresql", "--user", "app_rw", "--show-password")
+    assert details["password"] not in holdfast("connect", "postgresql", "--user", "app_rw", "-vvvv")
     command = (
-        f"read -r PGPASSWORD; export PGPASSWORD; {shown['example']} -Atc 'SELECT session_user, pg_is_in_recovery()'"
+        f"read -r PGPASSWORD; export PGPASSWORD; {details['example']} -Atc 'SELECT session_user, pg_is_in_recovery()'"
     )
-    assert holdfast.lab.run("data-a1", command, f"{shown['password']}\n").strip() == f"{shown['user']}|f"
+    assert holdfast.lab.run("data-a1", command, f"{details['password']}\n").strip() == f"{details['user']}|f"
 
 
 def test_backups_are_listed_while_postgresql_is_down(holdfast: Holdfast) -> None:

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""`switchover`, `restart` and `reboot` lose no acknowledged write, and never stop an indispensable member."""
+"""`switchover`, `restart` and `reboot` lose no acknowledged write and never stop a member that a service needs."""
 
 from __future__ import annotations
 
@@ -41,15 +41,15 @@ def test_a_switchover_moves_the_leader_to_the_named_member(
 
 
 def test_a_restart_takes_the_leader_last(holdfast: Holdfast, capsys: pytest.CaptureFixture[str]) -> None:
-    def started() -> dict[str, int]:
+    def start_times() -> dict[str, int]:
         show = "systemctl show patroni --value -p ExecMainStartTimestampMonotonic"
         return {host: int(holdfast.lab.run(host, show)) for host in DATA}
 
-    leader, before = holdfast.services()["postgresql"]["leader"], started()
+    leader, before = holdfast.services()["postgresql"]["leader"], start_times()
     with losing_nothing(holdfast.lab, ["postgresql"]) as lines:
         holdfast("restart", "postgresql", "--yes")
     report(capsys, lines)
-    after = started()
+    after = start_times()
     assert min(after.values()) > max(before.values())
     assert max(after, key=after.__getitem__) == leader
     assert holdfast.services()["postgresql"]["leader"] != leader
@@ -62,12 +62,12 @@ def test_a_reboot_is_refused_while_a_service_has_no_redundancy(holdfast: Holdfas
     holdfast.lab.run("backup-a1", "systemctl stop holdfast-backup-store")
     try:
         assert "backup_store is not serving on backup-a1" in holdfast("reboot", "--host", "backup-b1", "--yes", code=2)
-        # The plan cannot see a host outside the limit; the check before the turn does.
+        # The plan cannot see a host outside the limit, but the check before each reboot does.
         refused = holdfast("reboot", "--all", "--limit", "backup-b1", "--yes", code=2)
         assert "backup_store is not serving on backup-a1" in refused
     finally:
         holdfast.lab.run("backup-a1", "systemctl start holdfast-backup-store")
-    # Every member serves, and only PostgreSQL's guard knows that there would be no failover.
+    # Every member is serving; only the PostgreSQL guard detects that failover is disabled.
     holdfast.lab.run("data-a1", "patronictl -c /etc/patroni/config.yml pause --wait", timeout=120)
     try:
         assert "postgresql: Patroni is paused" in holdfast("reboot", "--host", "data-c1", "--yes", code=2)

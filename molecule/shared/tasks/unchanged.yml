@@ -1,12 +1,12 @@
 ---
-# Runs the scenario's converge.yml with unchanged_options and judges the figures that the progress callback writes.
-- name: Make room for the figures
+# Runs the scenario's converge.yml with unchanged_options and checks the statistics that the progress callback writes.
+- name: Create a temporary file for the run statistics
   ansible.builtin.tempfile:
     prefix: holdfast-
   register: unchanged_file
   changed_when: false
 
-- name: Run and judge
+- name: Converge and check the run statistics
   vars:
     unchanged_services: "{{ (lookup('file', unchanged_file.path) | from_json).services | dict2items }}"
     unchanged_trips: "{{ unchanged_services | map(attribute='value.round_trips') | map('dict2items') | flatten | map(attribute='value') }}"
@@ -23,22 +23,22 @@
       changed_when: false
       register: unchanged_run
 
-    - name: Judge the figures
+    - name: Assert no changes and no excess round trips
       ansible.builtin.assert:
         that:
           - unchanged_services | length > 0
           - unchanged_services | selectattr('value.changed') | length == 0
           - unchanged_trips | max <= unchanged_round_trips
         fail_msg: >-
-          {{ ['Nothing may change, and no host may cost a service more than ' ~ unchanged_round_trips ~ ' round trips:']
+          {{ ['Expected no changes and at most ' ~ unchanged_round_trips ~ ' round trips per service and host:']
              + unchanged_run.stdout_lines }}
         quiet: true
 
-    - name: Show the table
+    - name: Show the run summary
       ansible.builtin.debug:
         msg: "{{ unchanged_run.stdout_lines[-(unchanged_services | length) - 2 :] }}"
   always:
-    - name: Remove the figures
+    - name: Remove the statistics file
       ansible.builtin.file:
         path: "{{ unchanged_file.path }}"
         state: absent

@@ -1,9 +1,9 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What the runbooks let people type, on a site that stands: in a checkout, and where the collection was installed.
+"""Run the runbook commands on a deployed site, both from a checkout and from the installed collection.
 
-What would change the site runs in check mode.
+Commands that would change the site run in check mode.
 """
 
 from __future__ import annotations
@@ -19,12 +19,12 @@ import pytest
 from tests.integration.conftest import PROGRAMS, RunningLab
 from tests.typed import ROOT, RUNBOOKS, only_named, resolved, shown, typed
 
-#: What only a lab has, and what needs a file of one's own.
+#: Skipped: commands that are specific to the lab or need a user-supplied file.
 ELSEWHERE = ("lab", "mirror", "secrets import")
 READ_ONLY = {"assess", "backup list", "check", "connect", "evidence", "secrets list", "status", "verify"}
-#: Shown in a page together with the refusal; and nothing rotates here that could go back.
+#: Expected to fail: the docs show these with their error, and there is no rotation in progress to abort.
 REFUSED = ("base_ssh_root=maybe", "postgresql_leader_port=70000", "--abort")
-#: Also where they stand for another site than the lab's: a moment, a copy.
+#: Matches timestamps in the docs (recovery targets, backups), which refer to a site other than the lab.
 TIME = re.compile(r"20\d\d-\d\d-\d\d[ T][\d:]+(Z|\+00:00)")
 COMMANDS = sorted(
     {
@@ -37,25 +37,25 @@ COMMANDS = sorted(
         and not only_named(words)
     }
 )
-#: One of each command: the others differ only in whom they concern.
+#: One instance of each command; the others differ only in their targets.
 TARGETS = {(resolved(list(words))[0], "--abort" in words, "kubernetes" in " ".join(words)): words for words in COMMANDS}
 CASES = [(way, words) for words in TARGETS.values() for way in ("checkout", "installed")]
 
 
 @pytest.fixture(scope="module")
 def services(lab: RunningLab) -> set[str]:
-    """What the site has."""
+    """The site's non-empty inventory groups."""
     return {name for name, hosts in lab.evaluated("groups").items() if hosts}
 
 
 @pytest.fixture(scope="module")
 def installed(tmp_path_factory: pytest.TempPathFactory) -> Path:
-    """A directory with the collection's archive installed, as docs/first-site-playbooks.md has it."""
+    """A directory with the collection archive installed as described in docs/first-site-playbooks.md."""
     directory = tmp_path_factory.mktemp("installed")
     galaxy = [str(PROGRAMS / "ansible-galaxy"), "collection"]
     subprocess.run([*galaxy, "build", ROOT, "--output-path", directory], check=True, capture_output=True)
     (archive,) = directory.glob("*.tar.gz")
-    # By force, for the checkout has this collection, too.
+    # --force is needed because the checkout also provides this collection.
     options = ["--no-deps", "--force", "-p", str(directory)]
     subprocess.run([*galaxy, "install", str(archive), *options], check=True, capture_output=True)
     page = (ROOT / "docs/first-site-playbooks.md").read_text(encoding="utf-8")
@@ -68,17 +68,17 @@ def installed(tmp_path_factory: pytest.TempPathFactory) -> Path:
 
 
 def here(words: tuple[str, ...], services: set[str], hosts: set[str]) -> list[str]:
-    """A command as one would type it for this site, in check mode where it changes something."""
+    """Adapt a command to this site, adding check mode if it would change anything."""
     name, command, arguments = resolved(list(words))
-    given = command.make_context(name, [*arguments]).params
+    parameters = command.make_context(name, [*arguments]).params
     tags = re.findall(r"--tags (\S+)", " ".join(words))
-    named = [text for text in (given.get("service"), given.get("secret"), *tags) if text]
-    wanted = {service.partition("/")[0] for text in named for service in text.split(",")} - {"base", "pki"}
-    if missing := wanted - services:
+    named = [text for text in (parameters.get("service"), parameters.get("secret"), *tags) if text]
+    required = {service.partition("/")[0] for text in named for service in text.split(",")} - {"base", "pki"}
+    if missing := required - services:
         pytest.skip(f"this site has no {', '.join(sorted(missing))}")
     limits = re.findall(r"--limit (\S+)", " ".join(words))
-    target = given.get("to") if name == "switchover" else None
-    for host in (given.get("host"), given.get("lost"), target, *limits):
+    target = parameters.get("to") if name == "switchover" else None
+    for host in (parameters.get("host"), parameters.get("lost"), target, *limits):
         if host and host not in hosts:
             pytest.skip(f"this site has no {host}")
     now = datetime.now(UTC).strftime("%Y-%m-%d %H:%M:%S+00:00")
@@ -93,15 +93,15 @@ def test_a_command_of_the_runbooks(
 ) -> None:
     command = ["--yes", "-i", str(lab.inventory), *here(words, services, set(lab.containers))]
     if way == "checkout":
-        done = lab.command(PROGRAMS / "holdfast", *command)
+        result = lab.command(PROGRAMS / "holdfast", *command)
     else:
-        done = subprocess.run(
+        result = subprocess.run(
             [PROGRAMS / "ansible-playbook", *shlex.split(shown(command))[1:]],
             cwd=installed,
             env=lab.environment(ANSIBLE_CONFIG=str(installed / "ansible.cfg"), ANSIBLE_COLLECTIONS_PATH=str(installed)),
             stdin=subprocess.DEVNULL, capture_output=True, text=True, check=False, timeout=900,
         )  # fmt: skip
     refused = any(text in word for word in words for text in REFUSED)
-    assert (done.returncode != 0) == refused, (
-        f"holdfast {shlex.join(command)}\n{done.stderr[-1500:]}\n{done.stdout[-3000:]}"
+    assert (result.returncode != 0) == refused, (
+        f"holdfast {shlex.join(command)}\n{result.stderr[-1500:]}\n{result.stdout[-3000:]}"
     )

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What the harness needs to know of a service. Each service is one small class, in a module of its name here."""
+"""The interface between the harness and a service. Each service has one small class in a module named after it."""
 
 from __future__ import annotations
 
@@ -18,17 +18,17 @@ if TYPE_CHECKING:
 
 
 class Service(ABC):
-    """A service of a running lab, as chaos sees it."""
+    """Adapter between the chaos harness and a service in a running lab."""
 
     name: ClassVar[str]
     client: ClassVar[Path]
-    """The program that writes, see tests/chaos/writer.py."""
+    """The client script that writes; see tests/chaos/writer.py."""
 
     faults: ClassVar[Mapping[str, type[Fault]]]
-    """Those that make sense for it, by name."""
+    """The faults that apply to this service, by name."""
 
     rate: ClassVar[float] = 80.0
-    """Writes a second."""
+    """Writes per second."""
 
     def __init__(self, lab: RunningLab) -> None:
         self.lab = lab
@@ -36,40 +36,40 @@ class Service(ABC):
     @property
     @abstractmethod
     def members(self) -> Sequence[str]:
-        """Hosts that carry it."""
+        """Hosts that run the service."""
 
     @property
     @abstractmethod
     def clients(self) -> Sequence[str]:
-        """Hosts that may reach it as a client does, the best first; one outside the failed zone is taken."""
+        """Hosts allowed to connect as clients, in order of preference. One outside the failed zone is used."""
 
     @abstractmethod
     def prepare(self, host: str, run: str) -> Mapping[str, Any]:
-        """Make a host able to write, and a place for what this run writes; the client's settings."""
+        """Set up a host for writing and create storage for this run's writes. Return the client's settings."""
 
     @abstractmethod
     def leader(self) -> str:
-        """The host that leads now. Raises LabError when nobody tells."""
+        """Return the current leader's host. Raises LabError if no member reports one."""
 
     @abstractmethod
     def trouble(self) -> str:
-        """Why it is not fully in sync; empty when it is."""
+        """Return why the service is not fully in sync, or an empty string if it is."""
 
     @abstractmethod
     def present(self, run: str) -> Mapping[str, Sequence[int]]:
-        """The numbers of this run that each member holds."""
+        """Return the numbers from this run that each member stores."""
 
     def application(self) -> str:
-        """Have an application run on it in all zones; the URL at which it is asked while a fault lasts. Empty: none."""
+        """Deploy an application in all zones and return the URL to probe during a fault; empty if there is none."""
         return ""
 
     def figures(self) -> Mapping[str, Any]:
-        """What else belongs beside a result: who leads what."""
+        """Return extra state to record with a result, such as the current leaders."""
         return {"leader": self.leader()}
 
 
 def load(name: str, lab: RunningLab) -> Service:
-    """The service of a name; raises LookupError with the known ones."""
+    """Load a service by name. Raises LookupError that lists the valid names."""
     known = sorted(path.stem for path in Path(__file__).parent.glob("[a-z]*.py") if not path.stem.endswith("_client"))
     if name not in known:
         raise LookupError(f"SERVICE={name or '?'} is unknown; known: {', '.join(known)}")

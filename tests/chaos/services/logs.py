@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Logs: what programs write into the journals of hosts, and what Elasticsearch has of it, each line once."""
+"""Logs: every record written to a host's journal must reach Elasticsearch exactly once."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ INDICES = "/holdfast-logs-*"
 
 
 class Logs(elasticsearch.Elasticsearch):
-    """The lines of all hosts, in one cluster."""
+    """The logs of all hosts, stored in one cluster."""
 
     name = "logs"
     client = Path(__file__).with_name("logs_client.py")
@@ -29,21 +29,21 @@ class Logs(elasticsearch.Elasticsearch):
         return {"run": run}
 
     def present(self, run: str) -> Mapping[str, Sequence[int]]:
-        """What is there when nothing more comes."""
-        found: list[int] = []
+        """Return the stored numbers once no more records arrive."""
+        numbers: list[int] = []
 
-        def settled() -> bool:
-            nonlocal found
-            before, found = found, self._told(run)
-            return len(found) == len(before) > 0
+        def is_stable() -> bool:
+            nonlocal numbers
+            before, numbers = numbers, self._told(run)
+            return len(numbers) == len(before) > 0
 
-        eventually(settled, 600, "all lines have come", pause=10)
-        return {"the store": found}
+        eventually(is_stable, 600, "all log records have arrived", pause=10)
+        return {"the store": numbers}
 
     def _told(self, run: str) -> list[int]:
-        """The numbers of all lines, twice where there are two."""
+        """Return the number of every stored record, including duplicates."""
         self.api(self.members[0], f"{INDICES}/_refresh", "POST")
-        found: list[int] = []
+        numbers: list[int] = []
         after: dict[str, Any] = {}
         while True:
             pages = {"size": elasticsearch.PAGE, "sources": [{"number": {"terms": {"field": "number"}}}], **after}
@@ -52,12 +52,12 @@ class Logs(elasticsearch.Elasticsearch):
                 "query": {"match_phrase": {"message": f"chaos {run}"}},
                 "aggs": {"numbers": {"composite": pages}},
             }
-            said = self.api(self.members[0], f"{INDICES}/_search", "POST", query)["aggregations"]["numbers"]
-            for bucket in said["buckets"]:
-                found += [int(bucket["key"]["number"])] * bucket["doc_count"]
-            if "after_key" not in said:
-                return found
-            after = {"after": said["after_key"]}
+            aggregation = self.api(self.members[0], f"{INDICES}/_search", "POST", query)["aggregations"]["numbers"]
+            for bucket in aggregation["buckets"]:
+                numbers += [int(bucket["key"]["number"])] * bucket["doc_count"]
+            if "after_key" not in aggregation:
+                return numbers
+            after = {"after": aggregation["after_key"]}
 
 
 class StoreDown(faults.Fault):
@@ -79,7 +79,7 @@ class StoreDown(faults.Fault):
         time.sleep(5)
 
 
-#: A journal takes lines whatever happens elsewhere.
+#: The journal accepts records regardless of failures elsewhere.
 ANYWHERE = Limits(gap=5.0)
 
 SERVICE = Logs

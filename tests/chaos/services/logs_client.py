@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What writes lines into a host's journal, as its programs do. Runs beside tests/chaos/writer.py."""
+"""Client that logs to a host's journal as an application would. Used by tests/chaos/writer.py."""
 
 from __future__ import annotations
 
@@ -19,14 +19,14 @@ class Client:
         self.journal.connect("/dev/log")
 
     def write(self, number: int) -> None:
-        """Write a line; the journal has it then."""
+        """Write one record, which the journal has received on return."""
         line = json.dumps({"message": f"chaos {self.run}", "number": f"{number:012d}"})
         self.journal.send(f"<14>chaos: {line}".encode())
 
     def refused(self, _: Exception) -> bool:
-        """What was not sent is nowhere."""
+        """Return True: a record that was not sent was not stored."""
         return True
 
     def close(self) -> None:
-        """Nobody waits for an end."""
+        """Close the socket without waiting."""
         self.journal.close()

@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""A real host of the lab, over SSH, and two ways to apply a bundle there: the bare engine, and ansible-playbook."""
+"""Fixtures for a real lab host over SSH, and for applying a bundle there with the bare engine or ansible-playbook."""
 
 from __future__ import annotations
 
@@ -44,8 +44,8 @@ class Host:
     variables: dict[str, Any]
 
     def run(self, command: str, stdin: bytes | None = None, *, check: bool = True, timeout: int = 120) -> str:
-        """A shell command as root; its output. Raises AssertionError when it fails and `check` is set."""
-        done = subprocess.run(
+        """Run a shell command as root and return its output. Raises AssertionError on failure if `check` is set."""
+        process = subprocess.run(
             [*self.ssh, "sudo", "sh", "-c", shlex.quote(command)],
             input=stdin,
             stdin=subprocess.DEVNULL if stdin is None else None,
@@ -53,8 +53,8 @@ class Host:
             timeout=timeout,
             check=False,
         )
-        assert not check or done.returncode == 0, f"{command}: {done.stdout.decode()}{done.stderr.decode()}"
-        return done.stdout.decode()
+        assert not check or process.returncode == 0, f"{command}: {process.stdout.decode()}{process.stderr.decode()}"
+        return process.stdout.decode()
 
     def once_asleep(self, seconds: int, command: str) -> None:
         """Run a command in the background as soon as something on the host executes `sleep` with that many seconds."""
@@ -67,12 +67,12 @@ class Host:
         )
 
     def disconnect(self) -> None:
-        """End the shared connection. ssh says so a moment before its socket is gone, so ask until nobody answers."""
+        """Close the shared connection. ssh reports success just before its socket is removed, so repeat until then."""
         while subprocess.run([*self.ssh, "-O", "exit"], check=False, capture_output=True).returncode == 0:
             pass
 
     def reboot(self) -> None:
-        """Have the host start anew, and wait until it did."""
+        """Reboot the host and wait until it is back."""
         boot = self.read(BOOT)
 
         def restarted() -> bool:
@@ -83,8 +83,8 @@ class Host:
         self.run("systemctl reboot", check=False)
         eventually(restarted, 90, f"{self.name} is up again")
 
-    def driver(self, action: str, question: Mapping[str, Any]) -> Any:
-        return json.loads(self.run(f"python3 {ENGINE}/driver.py {action}", json.dumps(question).encode()))
+    def driver(self, action: str, payload: Mapping[str, Any]) -> Any:
+        return json.loads(self.run(f"python3 {ENGINE}/driver.py {action}", json.dumps(payload).encode()))
 
     def read(self, path: str) -> str:
         return self.run(f"cat {path}")
@@ -93,13 +93,13 @@ class Host:
         self.run(f"cat > {path}", text.encode())
 
     def snapshot(self, tree: str = TREE) -> dict[str, list[Any]]:
-        found: dict[str, list[Any]] = self.driver("snapshot", {"tree": tree})
-        return found
+        entries: dict[str, list[Any]] = self.driver("snapshot", {"tree": tree})
+        return entries
 
 
 @pytest.fixture(scope="session")
 def host() -> Iterator[Host]:
-    """One host of the running lab, with the engine and the driver on it. Starts the lab when it is not up."""
+    """One lab host with the engine and the driver installed. Starts the lab if it is not running."""
     subprocess.run([sys.executable, "-m", "tests.lab", "up"], cwd=CHECKOUT, check=True, capture_output=True)
     listing = subprocess.run(
         [BIN / "ansible-inventory", "-i", "inventories/lab", "--host", HOST],
@@ -113,38 +113,38 @@ def host() -> Iterator[Host]:
     directory = tempfile.mkdtemp()
     ssh += ["-o", f"ControlPath={directory}/s"]
     login = f"{variables['ansible_user']}@{variables['ansible_host']}"
-    found = Host(HOST, [*ssh, login], {key: value for key, value in variables.items() if key.startswith("ansible_")})
-    found.connect()
+    lab_host = Host(HOST, [*ssh, login], {key: value for key, value in variables.items() if key.startswith("ansible_")})
+    lab_host.connect()
     archive = io.BytesIO()
     with tarfile.open(fileobj=archive, mode="w") as tar:
         tar.add(Path(__file__).with_name("driver.py"), "driver.py")
         tar.addfile(tarfile.TarInfo("engine/__init__.py"))
         for module in (CHECKOUT / "plugins/module_utils/_bundle").glob("[a-z]*.py"):
             tar.add(module, f"engine/{module.name}")
-    found.run(f"rm -rf {ENGINE}; mkdir -p {ENGINE} && tar -C {ENGINE} -x", archive.getvalue())
-    yield found
-    found.disconnect()
+    lab_host.run(f"rm -rf {ENGINE}; mkdir -p {ENGINE} && tar -C {ENGINE} -x", archive.getvalue())
+    yield lab_host
+    lab_host.disconnect()
     Path(directory).rmdir()
 
 
 @pytest.fixture(autouse=True)
 def _clean(host: Host) -> Iterator[None]:
-    """Every test starts without bundles of tests and without their files."""
+    """Remove test bundles and their files before and after each test."""
     state = "/var/lib/holdfast/bundles/test"
-    tidy = (
+    cleanup = (
         f"exec 2>/dev/null; systemctl disable -q --now holdfast-bundle-test.timer; umount {TREE}/* {state};"
         "nft delete table inet holdfast_test;"
         f"rm -rf {TREE} {state}* /var/lib/holdfast/kept /etc/systemd/system/holdfast-bundle-test.*; mkdir {TREE}"
     )
-    host.run(tidy)
+    host.run(cleanup)
     yield
-    host.run(tidy)
+    host.run(cleanup)
 
 
 # -- the bare engine ---------------------------------------------------------------------------------------------------
 @dataclass
 class Bundle:
-    """The engine on the host, asked as the action asks it. Every apply is preceded by check mode and compared to it."""
+    """The engine on the host, called as the action plugin calls it. Each apply is compared with a check mode run."""
 
     host: Host
     name: str = "test"
@@ -162,17 +162,17 @@ class Bundle:
         keep: int = 5,
         **request: Any,
     ) -> dict[str, Any]:
-        contents, wants = {}, {}
-        for path, given in files.items():
-            settings = dict(given) if isinstance(given, dict) else {"content": given}
+        contents, file_specs = {}, {}
+        for path, spec in files.items():
+            settings = dict(spec) if isinstance(spec, dict) else {"content": spec}
             content = settings.pop("content")
             data = content.encode() if isinstance(content, str) else content
             digest = hashlib.sha256(data).hexdigest()
             contents[digest] = base64.b64encode(data).decode()
-            wants[path] = {**want(**settings), "sha256": digest, "size": len(data)}
+            file_specs[path] = {**want(**settings), "sha256": digest, "size": len(data)}
         manifest = {
-            "files": wants,
-            "directories": {path: want(**{"mode": 0o755, **given}) for path, given in (directories or {}).items()},
+            "files": file_specs,
+            "directories": {path: want(**{"mode": 0o755, **spec}) for path, spec in (directories or {}).items()},
             "validate": validate or [],
             "keep": keep,
         }
@@ -188,15 +188,15 @@ class Bundle:
         check_only: bool = False,
         diff: bool = False,
     ) -> dict[str, Any]:
-        question = {"request": {"name": self.name, **request}, "contents": contents or {}, "diff": diff}
+        payload = {"request": {"name": self.name, **request}, "contents": contents or {}, "diff": diff}
         if check_only or not check_first:
-            return dict(self.host.driver("call", {**question, "check": check_only}))
-        answer = self.host.driver("ask", {**question, "tree": TREE})
-        predicted, real = answer["predicted"], answer["real"]
-        assert not answer["check_touched"], "check mode has touched the host"
+            return dict(self.host.driver("call", {**payload, "check": check_only}))
+        response = self.host.driver("ask", {**payload, "tree": TREE})
+        predicted, real = response["predicted"], response["real"]
+        assert not response["check_touched"], "check mode modified the host"
         for key in ("changed", "paths", "effects", "effect", "drift", "diff", "refused", "validation"):
             assert predicted.get(key) == real.get(key), f"check mode and the run differ in {key}"
-        assert answer["run_touched"] == bool(real.get("changed")), "changed is not true"
+        assert response["run_touched"] == bool(real.get("changed")), "changed does not match the actual changes"
         return dict(real)
 
     def roll_back(self, generation: int | None = None) -> dict[str, Any]:
@@ -234,12 +234,12 @@ class Project:
         variables: Mapping[str, Any] | None = None,
         **options: Any,
     ) -> Run:
-        """Run the play with the options of the bundle's task."""
+        """Run the play, passing `options` to the bundle task."""
         task = {"name": "Apply", "holdfast.platform.bundle": {"name": "test", **options}, "register": "result"}
         self.file("tasks/main.yml", yaml.safe_dump([task]))
         play = {"hosts": HOST, "become": True, "gather_facts": False, "roles": ["demo"], "vars": dict(variables or {})}
         (self.directory / "play.yml").write_text(yaml.safe_dump([play]))
-        inventory = {"all": {"hosts": {HOST: self.host.variables}}}  # a plain one: any core reads it
+        inventory = {"all": {"hosts": {HOST: self.host.variables}}}  # static, so any ansible-core can read it
         (self.directory / "hosts.yml").write_text(yaml.safe_dump(inventory))
         report = self.directory / "report.json"
         report.unlink(missing_ok=True)
@@ -253,7 +253,7 @@ class Project:
             "ANSIBLE_STDOUT_CALLBACK": "ansible.builtin.default",
             "KEEP_RESULTS": str(report),
         }
-        done = subprocess.run(
+        process = subprocess.run(
             [executable, "-i", self.directory / "hosts.yml", self.directory / "play.yml", *arguments],
             cwd=CHECKOUT,
             env=environment,
@@ -263,12 +263,12 @@ class Project:
             timeout=180,
         )
         result = json.loads(report.read_text()) if report.exists() else {}
-        return Run(done.returncode, done.stdout + done.stderr, result)
+        return Run(process.returncode, process.stdout + process.stderr, result)
 
 
 @dataclass(frozen=True)
 class Run:
-    """What a play printed, and the result of its last task."""
+    """The output of a play and the result of its last task."""
 
     code: int
     output: str

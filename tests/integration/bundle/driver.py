@@ -2,10 +2,10 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Runs on a lab host, as root, beside a copy of the engine: calls it, kills it at every step, looks at what is left.
+"""Test driver that runs as root on a lab host: calls a copy of the engine, kills it at each step, checks the result.
 
 driver.py call < {"request", "contents": {hash: base64}, "check", "diff"}      -> the result, or {"refused", ...}
-driver.py snapshot < {"tree"}                                                  -> {path: what it is}
+driver.py snapshot < {"tree"}                                                  -> {path: attributes}
 driver.py kill_everywhere < {"tree", "root"}                                   -> {"steps": [...], "wrong": [...]}
 driver.py race < {"tree", "root", "rounds"}                                    -> {"confirmed", "taken_back", "wrong"}
 """
@@ -25,26 +25,26 @@ from pathlib import Path
 
 HERE = Path(__file__).parent
 sys.path.insert(0, str(HERE))
-# the copy beside this file, on the host
+# the engine is copied next to this file on the host
 from engine import engine, store, watch, wire  # noqa: E402
 
 
 def snapshot(tree: Path, *, identity: bool = True) -> dict:
-    """What is in a tree: kind, mode, owner, bytes; with `identity` also time and inode of what is no directory."""
-    found = {}
+    """Record type, mode, owner and content of each path in a tree; with `identity`, also files' mtime and inode."""
+    entries = {}
     for directory, directories, names in os.walk(tree):
         for name in sorted(directories + names):
             path = Path(directory, name)
-            what = path.lstat()
-            entry = [stat.filemode(what.st_mode), what.st_uid, what.st_gid]
+            info = path.lstat()
+            entry = [stat.filemode(info.st_mode), info.st_uid, info.st_gid]
             if path.is_symlink():
                 entry.append(str(path.readlink()))
             elif path.is_file():
                 entry.append(hashlib.sha256(path.read_bytes()).hexdigest())
                 if identity:
-                    entry += [what.st_mtime_ns, what.st_ino, what.st_nlink]
-            found[str(path)] = entry
-    return found
+                    entry += [info.st_mtime_ns, info.st_ino, info.st_nlink]
+            entries[str(path)] = entry
+    return entries
 
 
 def call(question: dict) -> dict:
@@ -62,13 +62,13 @@ def call(question: dict) -> dict:
         return {"refused": f"OSError: {error}"}
 
 
-def ask(question: dict) -> dict:
-    """Check mode, then the run; and what each of them has touched in the tree."""
-    tree = Path(question["tree"])
+def ask(payload: dict) -> dict:
+    """Run check mode, then the real run, and report whether each modified the tree."""
+    tree = Path(payload["tree"])
     before = snapshot(tree)
-    predicted = call({**question, "check": True})
+    predicted = call({**payload, "check": True})
     checked = snapshot(tree)
-    real = call(question)
+    real = call(payload)
     return {
         "predicted": predicted,
         "real": real,
@@ -89,7 +89,7 @@ def want(data: str | None = None, mode: int = 0o644, owner: str = "root", effect
 
 
 class Scene:
-    """A bundle with one of everything: content, attributes, new and old directories, a link and a file in the way."""
+    """A bundle that covers every case: content, attributes, new and old directories, a conflicting link and file."""
 
     def __init__(self, tree: Path, root: Path):
         self.tree, self.root = tree, root
@@ -122,7 +122,7 @@ class Scene:
         self.contents = {content.sha256: content for content in (wire.Content.of_bytes(one.encode()) for one in texts)}
 
     def reset(self) -> None:
-        """The old generation in force, its effects carried out, and things of others in the way."""
+        """Activate the old generation, clear its pending effects, and create conflicting unmanaged files."""
         shutil.rmtree(self.tree, ignore_errors=True)
         shutil.rmtree(self.root, ignore_errors=True)
         self.tree.mkdir(parents=True)
@@ -141,19 +141,19 @@ class Scene:
 
 
 def in_child(action, kill_at: int | None = None) -> tuple[int, list[str]]:
-    """Run in a process of its own that kills itself at a step; the wait status and the steps it announced."""
+    """Run an action in a child process that kills itself at a step. Return the wait status and the steps reached."""
     reader, writer = os.pipe()
     child = os.fork()
     if not child:
-        me, count = os.getpid(), 0
+        own_pid, count = os.getpid(), 0
 
         def step(name: str) -> None:
             nonlocal count
-            if os.getpid() != me:  # the validators' process
+            if os.getpid() != own_pid:  # the validators' process
                 return
             os.write(writer, name.encode() + b"\n")
             if count == kill_at:
-                os.kill(me, signal.SIGKILL)
+                os.kill(own_pid, signal.SIGKILL)
             count += 1
 
         store._step = step
@@ -173,19 +173,19 @@ def recover(scene: Scene) -> None:
         engine.recover(scene.store, "test")
 
 
-EFFECTS = {"x.service": "restart"}  # pruned.conf asks for it
+EFFECTS = {"x.service": "restart"}  # required by pruned.conf
 
 
-def kill_everywhere(question: dict) -> dict:
-    scene = Scene(Path(question["tree"]), Path(question["root"]))
-    wrong: list[str] = []
+def kill_everywhere(payload: dict) -> dict:
+    scene = Scene(Path(payload["tree"]), Path(payload["root"]))
+    errors: list[str] = []
 
-    def expect(at: str, what: str, found: object, *wanted: object) -> None:
-        if found not in wanted:
-            wrong.append(f"{at}: {what}: {found!r} is not {wanted!r}")
+    def expect(at: str, what: str, actual: object, *wanted: object) -> None:
+        if actual not in wanted:
+            errors.append(f"{at}: {what}: {actual!r} is not {wanted!r}")
 
     def stable(value: dict) -> dict:
-        """Without inodes, times and link counts of files that are written anew on every reset."""
+        """Drop inodes, times and link counts, because every reset recreates the files."""
         return {path: entry[:4] for path, entry in value.items()}
 
     scene.reset()
@@ -194,7 +194,7 @@ def kill_everywhere(question: dict) -> dict:
     after = stable(snapshot(scene.tree))
     expect("no kill", "status", status, 0)
     expect("no kill", "leftovers", [path for path in after if ".holdfast" in path], [])
-    in_force = steps.index("move current")
+    activation = steps.index("move current")
 
     for number, name in enumerate(steps):
         scene.reset()
@@ -203,22 +203,22 @@ def kill_everywhere(question: dict) -> dict:
         expect(name, "killed", status, signal.SIGKILL)
         predicted = scene.apply(scene.new, check=True)
         recover(scene)
-        found = snapshot(scene.tree)
-        if number <= in_force:
-            expect(name, "after recovery, byte for byte", found, exact)
-            expect(name, "attributes of others", os.getxattr(scene.tree / "taken.conf", "user.note"), b"keep me")
+        actual = snapshot(scene.tree)
+        if number <= activation:
+            expect(name, "after recovery, byte for byte", actual, exact)
+            expect(name, "unmanaged attributes", os.getxattr(scene.tree / "taken.conf", "user.note"), b"keep me")
         else:
-            expect(name, "after recovery", stable(found), after)
+            expect(name, "after recovery", stable(actual), after)
         expect(name, "journal", scene.store.journal(), None)
-        done = scene.apply(scene.new)
+        result = scene.apply(scene.new)
         for key in ("changed", "paths", "effects", "effect", "drift"):
-            expect(name, f"check mode's {key}", predicted[key], done[key])
-        expect(name, "effects", done["effects"], EFFECTS)
-        expect(name, "in the end", stable(snapshot(scene.tree)), after)
+            expect(name, f"check mode's {key}", predicted[key], result[key])
+        expect(name, "effects", result["effects"], EFFECTS)
+        expect(name, "final state", stable(snapshot(scene.tree)), after)
         expect(name, "idempotence", scene.apply(scene.new)["changed"], False)
 
-    # a recovery that is killed itself, at every step of it
-    last = max(number for number, name in enumerate(steps) if number <= in_force)
+    # kill the recovery itself at every step
+    last = max(number for number, name in enumerate(steps) if number <= activation)
     recoveries = 0
     number = 0
     while True:
@@ -234,94 +234,94 @@ def kill_everywhere(question: dict) -> dict:
         expect(f"recovery, {names[-1]}", "journal", scene.store.journal(), None)
         number += 1
     expect("fixture", "before", stable(exact), before)
-    return {"steps": steps, "recoveries": recoveries, "wrong": wrong}
+    return {"steps": steps, "recoveries": recoveries, "wrong": errors}
 
 
-# -- killing what has to be confirmed ----------------------------------------------------------------------------------
-def kill_confirmation(question: dict) -> dict:
-    """Kill a change that has to be confirmed, then its confirmation, at every step; the timer comes after that.
+# -- killing a change that needs confirmation --------------------------------------------------------------------------
+def kill_confirmation(payload: dict) -> dict:
+    """Kill a change that needs confirmation, then the confirmation, at every step; fire the timer afterward.
 
-    The timer's verdict, the files and what the host says to a late confirmation have to agree.
+    The timer's decision, the files and the host's response to a late confirmation must agree.
     """
-    scene = Scene(Path(question["tree"]), Path(question["root"]))
-    watch.arm = lambda *_: None  # the timer is called by hand
+    scene = Scene(Path(payload["tree"]), Path(payload["root"]))
+    watch.arm = lambda *_: None  # the test fires the timer itself
     sys.stdout, stdout = sys.stderr, sys.stdout
-    wrong: list[str] = []
+    errors: list[str] = []
 
     def change() -> None:
         scene.apply(scene.new, txid="t", confirm_within=60, activate=[["true"]])
 
-    def settle(at: str, exact: dict, *, must_be_old: bool) -> bool:
+    def resolve(at: str, exact: dict, *, must_be_old: bool) -> bool:
         engine.take_back("scene", "t", scene.root)
         old = snapshot(scene.tree) == exact
         try:
-            says_new = bool(engine.confirm(scene.store, "t"))
+            reports_confirmed = bool(engine.confirm(scene.store, "t"))
         except engine.Refused as refusal:
-            says_new = False
+            reports_confirmed = False
             if refusal.facts["rolled_back"] is not True:
-                wrong.append(f"{at}: not said to be rolled back: {refusal}")
-        if old == says_new or (must_be_old and not old) or scene.store.journal():
-            wrong.append(f"{at}: old files {old}, host says confirmed {says_new}")
+                errors.append(f"{at}: not reported as rolled back: {refusal}")
+        if old == reports_confirmed or (must_be_old and not old) or scene.store.journal():
+            errors.append(f"{at}: old files {old}, host reports confirmed {reports_confirmed}")
         if not old and scene.store.current() != 2:
-            wrong.append(f"{at}: new files, generation {scene.store.current()}")
+            errors.append(f"{at}: new files, generation {scene.store.current()}")
         return old
 
     def each_step(prepare, action, *, must_be_old: bool) -> tuple[list[str], int]:
-        number = news = 0
+        number = confirmed_count = 0
         while True:
             scene.reset()
             exact = snapshot(scene.tree)
             prepare()
             status, names = in_child(action, kill_at=number)
             if status == 0:
-                return names, news
+                return names, confirmed_count
             at = names[-1]
-            news += not settle(at, exact, must_be_old=must_be_old)
+            confirmed_count += not resolve(at, exact, must_be_old=must_be_old)
             number += 1
 
     applied, _ = each_step(lambda: None, change, must_be_old=True)
-    confirmed, news = each_step(change, lambda: engine.confirm(scene.store, "t"), must_be_old=False)
+    confirmed, confirmed_count = each_step(change, lambda: engine.confirm(scene.store, "t"), must_be_old=False)
     sys.stdout = stdout
-    return {"steps": applied, "confirmation": confirmed, "news": news, "wrong": wrong}
+    return {"steps": applied, "confirmation": confirmed, "news": confirmed_count, "wrong": errors}
 
 
-def kill_roll_back(question: dict) -> dict:
-    """Kill the way back to an earlier generation at every step; then go back for good."""
-    scene = Scene(Path(question["tree"]), Path(question["root"]))
-    wrong: list[str] = []
+def kill_roll_back(payload: dict) -> dict:
+    """Kill a rollback to an earlier generation at every step, then complete the rollback."""
+    scene = Scene(Path(payload["tree"]), Path(payload["root"]))
+    errors: list[str] = []
     number = 0
     request = {"op": "roll_back", "name": "scene", "generation": 1}
 
-    def back() -> None:
+    def roll_back() -> None:
         engine.run(request, {}, check=False, diff=False, root=scene.root)
 
     while True:
         scene.reset()
         scene.apply(scene.new)
         exact = snapshot(scene.tree)
-        status, names = in_child(back, kill_at=number)
+        status, names = in_child(roll_back, kill_at=number)
         if status == 0:
-            return {"steps": names, "wrong": wrong}
+            return {"steps": names, "wrong": errors}
         recover(scene)
-        in_force = scene.store.current()
-        if (snapshot(scene.tree) == exact) != (in_force == 2) or scene.store.journal():
-            wrong.append(f"{names[-1]}: generation {in_force}")
-        back()
+        current = scene.store.current()
+        if (snapshot(scene.tree) == exact) != (current == 2) or scene.store.journal():
+            errors.append(f"{names[-1]}: generation {current}")
+        roll_back()
         if scene.store.current() != 1 or (scene.tree / "changed.conf").read_text() != "one\n":
-            wrong.append(f"{names[-1]}: can't go back")
+            errors.append(f"{names[-1]}: rollback failed")
         if scene.store.numbers() != [1, 2]:
-            wrong.append(f"{names[-1]}: generations {scene.store.numbers()}")
+            errors.append(f"{names[-1]}: generations {scene.store.numbers()}")
         number += 1
 
 
 # -- the race between confirmation and timer ---------------------------------------------------------------------------
-def race(question: dict) -> dict:
-    """Confirm and take back at the same moment: exactly one of them may win, and both must know which."""
-    scene = Scene(Path(question["tree"]), Path(question["root"]))
+def race(payload: dict) -> dict:
+    """Confirm and roll back at the same time: exactly one must win, and both must report the same winner."""
+    scene = Scene(Path(payload["tree"]), Path(payload["root"]))
     watch.arm = lambda *_: None  # the timer is the other child
-    confirmed = taken_back = 0
-    wrong = []
-    for number in range(question["rounds"]):
+    confirmed = rolled_back = 0
+    errors = []
+    for number in range(payload["rounds"]):
         scene.reset()
         exact = snapshot(scene.tree)
         txid = f"race{number}"
@@ -351,10 +351,10 @@ def race(question: dict) -> dict:
         current = scene.store.current()
         same = snapshot(scene.tree) == exact
         confirmed += won
-        taken_back += not won
+        rolled_back += not won
         if codes["take back"] or won != (current == 2) or won == same or scene.store.journal():
-            wrong.append(f"round {number}: confirmed={won}, generation {current}, old files {same}")
-    return {"confirmed": confirmed, "taken_back": taken_back, "wrong": wrong}
+            errors.append(f"round {number}: confirmed={won}, generation {current}, old files {same}")
+    return {"confirmed": confirmed, "taken_back": rolled_back, "wrong": errors}
 
 
 if __name__ == "__main__":

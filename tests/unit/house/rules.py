@@ -59,9 +59,11 @@ def contract(role: Path) -> list[str]:
     violations = []
     verbs = set(descriptor.get("verbs", []))
     files = {path.stem for path in (role / "tasks").glob("*.yml")}
-    violations += [f"{role}/tasks/{verb}.yml: missing; the descriptor lists the verb" for verb in sorted(verbs - files)]
     violations += [
-        f"{role}/tasks/{name}.yml: not a verb of the descriptor; steps of a verb belong into a directory below tasks/"
+        f"{role}/tasks/{verb}.yml: missing; the descriptor lists this entry point" for verb in sorted(verbs - files)
+    ]
+    violations += [
+        f"{role}/tasks/{name}.yml: not in the descriptor's verbs; put included tasks in a subdirectory of tasks/"
         for name in sorted(files - verbs)
     ]
     specs = (load(role / "meta/argument_specs.yml") or {}).get("argument_specs", {})
@@ -73,34 +75,38 @@ def contract(role: Path) -> list[str]:
         violations += defaults(role, specs["main"].get("options") or {})
     violations += readme(role)
     if (load(role / "meta/main.yml") or {}).get("dependencies"):
-        violations.append(f"{role}/meta/main.yml: dependencies; no role calls another one, the playbook orders them")
+        violations.append(
+            f"{role}/meta/main.yml: dependencies; roles must not call each other, the playbook orders them"
+        )
     return violations
 
 
 def defaults(role: Path, options: Mapping[str, Mapping[str, Any]]) -> list[str]:
     """Check that defaults/main.yml and the argument specification of `main` have the same keys and values."""
-    given = load(role / "defaults/main.yml") or {}
+    role_defaults = load(role / "defaults/main.yml") or {}
     internal = load(role / "vars/main.yml") or {}
     name, where = role.name, f"{role}/meta/argument_specs.yml"
-    violations = [f"{where}: {key} is not in defaults/main.yml" for key in sorted(set(options) - set(given))]
+    violations = [f"{where}: {key} is not in defaults/main.yml" for key in sorted(set(options) - set(role_defaults))]
     violations += [
         f"{where}: {key} of defaults/main.yml is missing; `make specs` writes it"
-        for key in sorted(set(given) - set(options))
+        for key in sorted(set(role_defaults) - set(options))
     ]
     for key, option in options.items():
         violations += [f"{where}: {key} has no {part}" for part in ("type", "description") if part not in option]
-        default = shown(given.get(key), option, given, role.parent)
-        if key in given and option.get("default") != default:
-            violations.append(f"{where}: {key} says default {option.get('default')!r}; it is {default!r}")
-        if key in given and default is None and "By default" not in str(option.get("description")):
-            violations.append(f"{where}: {key} has a computed default; let the description end with 'By default ...'")
+        default = shown(role_defaults.get(key), option, role_defaults, role.parent)
+        if key in role_defaults and option.get("default") != default:
+            violations.append(f"{where}: {key} documents the default {option.get('default')!r}; it is {default!r}")
+        if key in role_defaults and default is None and "By default" not in str(option.get("description")):
+            violations.append(f"{where}: {key} has a computed default; end the description with 'By default ...'")
     descriptions = [str(option.get("description")) for option in options.values()]
     violations += [
         f"{where}: two variables have the description '{text}'"
         for text in {*descriptions}
         if descriptions.count(text) > 1
     ]
-    violations += [f"{role}/defaults/main.yml: {k}; inputs are {name}_x" for k in given if not k.startswith(f"{name}_")]
+    violations += [
+        f"{role}/defaults/main.yml: {k}; inputs are {name}_x" for k in role_defaults if not k.startswith(f"{name}_")
+    ]
     violations += [
         f"{role}/vars/main.yml: {k}; internals are __{name}_x" for k in internal if not k.startswith(f"__{name}_")
     ]
@@ -125,13 +131,13 @@ def words(role: Path) -> dict[str, set[Path]]:
 
     Comments and names after a dot (modules, attributes) are ignored.
     """
-    found: dict[str, set[Path]] = {}
+    files_by_word: dict[str, set[Path]] = {}
     for part in ("tasks", "handlers", "templates", "vars", "defaults"):
         for path in sorted((role / part).rglob("*")):
             if path.is_file():
                 for word in identifiers(path.read_text(encoding="utf-8")):
-                    found.setdefault(word, set()).add(path)
-    return found
+                    files_by_word.setdefault(word, set()).add(path)
+    return files_by_word
 
 
 def identifiers(text: str) -> set[str]:
@@ -143,21 +149,21 @@ def identifiers(text: str) -> set[str]:
 def variables(role: Path, others: Sequence[Path]) -> list[str]:
     """Check that a role's variables are both defined and used, and that it reads no variable of another role."""
     used = words(role)
-    given, internal = load(role / "defaults/main.yml") or {}, load(role / "vars/main.yml") or {}
+    role_defaults, internal = load(role / "defaults/main.yml") or {}, load(role / "vars/main.yml") or {}
     violations = []
-    for key, path in [(key, "defaults") for key in given] + [(key, "vars") for key in internal]:
+    for key, path in [(key, "defaults") for key in role_defaults] + [(key, "vars") for key in internal]:
         elsewhere = used.get(key, set()) - {role / path / "main.yml"}
         own = (role / path / "main.yml").read_text(encoding="utf-8")
         if not elsewhere and len(re.findall(rf"(?<!\w){key}(?!\w)", own)) < 2:
             violations.append(f"{role}/{path}/main.yml: {key} is not used")
-    known = set(given) | set(internal) | set(made(role))
+    defined = set(role_defaults) | set(internal) | set(made(role))
     for word in sorted(used):
-        if word.startswith(f"__{role.name}_") and word not in known:
+        if word.startswith(f"__{role.name}_") and word not in defined:
             violations.append(f"{sorted(used[word])[0]}: {word} is not set anywhere")
     for other in others:
         foreign = set(load(other / "defaults/main.yml") or {}) | set(load(other / "vars/main.yml") or {})
         violations += [
-            f"{sorted(used[word])[0]}: {word} belongs to the role {other.name}; take it as an own documented variable"
+            f"{sorted(used[word])[0]}: {word} belongs to the role {other.name}; add a documented variable to this role"
             for word in sorted(foreign & set(used))
         ]
     return violations
@@ -207,13 +213,13 @@ def taken_raw(role: Path) -> list[str]:
             tree = ENVIRONMENT.parse(text)
             if path.relative_to(role).parts[0] == "tasks" and _is_whole(tree):
                 continue
-            for found, parents in _nodes(tree):
-                name = found.name if isinstance(found, nodes.Name) else ""
-                if name in kinds and not _brought_into_form(found, parents, kinds[name]):
+            for node, parents in _nodes(tree):
+                name = node.name if isinstance(node, nodes.Name) else ""
+                if name in kinds and not _brought_into_form(node, parents, kinds[name]):
                     conversion = (
                         "bool" if kinds[name] == "bool" else "holdfast.platform.listed, or [x] | flatten for secrets"
                     )
-                    violations.append(f"{path}: {name} is read as it is; write | {conversion}")
+                    violations.append(f"{path}: {name} is used without conversion; write | {conversion}")
     return violations
 
 
@@ -259,13 +265,15 @@ def _brought_into_form(name: nodes.Node, parents: Sequence[nodes.Node], kind: st
 
 def units(role: Path) -> list[str]:
     """Check that units start at boot, and that privileged commands (+) get only root-owned environment files."""
-    known = load(role / "vars/main.yml") or {}
+    role_vars = load(role / "vars/main.yml") or {}
     violations = []
     for path in sorted(role.glob("templates/**/systemd/system/**/*.j2")):
-        text = re.sub(r"{{ (\w+) }}", lambda name: str(known.get(name[1], name[0])), path.read_text(encoding="utf-8"))
+        text = re.sub(
+            r"{{ (\w+) }}", lambda name: str(role_vars.get(name[1], name[0])), path.read_text(encoding="utf-8")
+        )
         if re.search(r"^Exec\w+=[-@:]*\+", text, re.MULTILINE):
             violations += [
-                f"{path}: {file} may be the service's own, and root's commands get it; put it below /var/lib/holdfast"
+                f"{path}: {file} may be owned by the service, but root's commands read it; put it in /var/lib/holdfast"
                 for file in re.findall(r"^EnvironmentFile=-?(\S+)", text, re.MULTILINE)
                 if not file.startswith(("/etc/", "/var/lib/holdfast/"))
             ]
@@ -293,7 +301,7 @@ def task_style(path: Path) -> list[str]:
     for task in tasks(yaml.safe_load(text)):
         name = task.get("name", "a task without a name")
         if "ignore_errors" in task:
-            violations.append(f"{path}: '{name}' ignores errors; say with failed_when which one is tolerated")
+            violations.append(f"{path}: '{name}' ignores errors; use failed_when to specify the tolerated error")
         if "hosts" in task or "ansible.builtin.import_playbook" in task:
             roles = [role if isinstance(role, str) else role.get("role", "") for role in task.get("roles", [])]
             violations += [f"{path}: role {role}; write its full name" for role in roles if role.count(".") < 2]
@@ -302,7 +310,7 @@ def task_style(path: Path) -> list[str]:
             if action.count(".") < 2:
                 violations.append(f"{path}: '{name}' calls {action}; write its full name")
             if action == "ansible.builtin.shell" and not _commented(text, str(name)):
-                violations.append(f"{path}: '{name}' uses a shell; say why in a comment above it, or use command")
+                violations.append(f"{path}: '{name}' uses a shell; explain why in a comment above it, or use command")
     return violations
 
 
@@ -334,25 +342,25 @@ def documented(path: Path) -> list[str]:
 
 
 def _constants(path: Path) -> dict[str, str]:
-    found = {}
+    constants = {}
     for node in ast.parse(path.read_text(encoding="utf-8")).body:
         if (
             isinstance(node, ast.Assign)
             and isinstance(node.value, ast.Constant)
             and isinstance(node.targets[0], ast.Name)
         ):
-            found[node.targets[0].id] = str(node.value.value)
-    return found
+            constants[node.targets[0].id] = str(node.value.value)
+    return constants
 
 
 def header(path: Path) -> list[str]:
     """Check a file's header: license and copyright for source code, the document start marker for YAML."""
     lines = path.read_text(encoding="utf-8").splitlines()
     if path.suffix in (".yml", ".yaml"):
-        return [] if lines[:1] == ["---"] else [f"{path}: begins with {lines[:1]}; YAML begins with ---"]
+        return [] if lines[:1] == ["---"] else [f"{path}: starts with {lines[:1]}; YAML must start with ---"]
     start = lines[1:] if lines[:1] and lines[0].startswith("#!") else lines
     if tuple(start[:3]) != HEADER:
-        return [f"{path}: no licence header; the first lines are those of tests/unit/house/rules.py"]
+        return [f"{path}: no license header; copy the first lines of tests/unit/house/rules.py"]
     missing = path.suffix == ".py" and "from __future__ import annotations" not in lines
     return [f"{path}: no 'from __future__ import annotations'"] if missing else []
 
@@ -362,12 +370,12 @@ def header(path: Path) -> list[str]:
 
 def collections_used(texts: Sequence[str]) -> set[str]:
     """Return the collections whose modules or plugins are called by FQCN."""
-    found = set()
+    collections = set()
     for text in texts:
         code = re.sub(r"(?m)(^|\s)#.*$", "", text)
-        found |= set(
+        collections |= set(
             re.findall(r"(?m)^\s*(?:- )?([a-z]\w+\.[a-z]\w+)\.[a-z]\w+:(?! *\d)(?:\s|$)", code)
         )  # a number: a sysctl key
-        found |= set(re.findall(r"(?:lookup\(|query\(|\bq\()\s*['\"]([a-z]\w+\.[a-z]\w+)\.", code))
-        found |= set(re.findall(r"\|\s*([a-z]\w+\.[a-z]\w+)\.[a-z]\w+", code))
-    return found
+        collections |= set(re.findall(r"(?:lookup\(|query\(|\bq\()\s*['\"]([a-z]\w+\.[a-z]\w+)\.", code))
+        collections |= set(re.findall(r"\|\s*([a-z]\w+\.[a-z]\w+)\.[a-z]\w+", code))
+    return collections

@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Writes the result of the last task into the file that KEEP_RESULTS names."""
+"""Write the result of the last task to the file named by KEEP_RESULTS."""
 
 from __future__ import annotations
 
@@ -16,8 +16,8 @@ from ansible.plugins.callback import CallbackBase
 DOCUMENTATION = """
 name: keep_results
 type: aggregate
-short_description: Keep the last result for the tests
-description: Keep the last result for the tests.
+short_description: Save the last task result for the tests
+description: Saves the last task result for the tests.
 """
 
 

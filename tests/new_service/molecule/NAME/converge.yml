@@ -3,19 +3,19 @@
   hosts: all
   gather_facts: false
   tasks:
-    - name: Create the secrets that are missing
+    - name: Create the missing secrets
       holdfast.platform.secrets:
         extra: "{{ site_secrets | default({}) }}"
       run_once: true
 
-- name: Base
+- name: Apply the base role
   hosts: NAME
   gather_facts: false
   become: true
   roles:
     - holdfast.platform.base
 
-- name: The service
+- name: Deploy the service
   hosts: NAME
   gather_facts: false
   become: true

@@ -1,5 +1,5 @@
 ---
-# Without this file Molecule skips every side effect, also the checks that a second run changes nothing.
+# Without this file, Molecule skips all side effects, including the idempotence checks.
 - name: Inject a fault
   hosts: NAME
   gather_facts: false

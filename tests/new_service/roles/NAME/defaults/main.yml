@@ -1,3 +1,3 @@
 ---
-# Connections that a host serves at a time.
+# Maximum number of concurrent connections per host.
 NAME_connections: 1000

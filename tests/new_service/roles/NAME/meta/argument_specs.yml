@@ -5,10 +5,10 @@ argument_specs:
     description: The variables of defaults/main.yml, with their types.
     options:
       NAME_connections:
-        description: Connections that a host serves at a time.
+        description: Maximum number of concurrent connections per host.
         type: int
         default: 1000
   verify:
-    short_description: Ask NAME
-    description: Reads only. Takes the variables of the entry point main.
+    short_description: Verify NAME
+    description: Read-only. Uses the variables of the main entry point.
     options: {}

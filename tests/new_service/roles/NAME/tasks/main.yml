@@ -11,7 +11,7 @@
       - [haproxy, -c, -q, -f, /etc/haproxy/haproxy.cfg]
   register: __NAME_bundle
 
-- name: Run it
+- name: Start or reload the service
   holdfast.platform.member:
     service: NAME
     units: [haproxy.service]

@@ -1,5 +1,5 @@
 ---
-- name: Ask the service
+- name: Check the service's health
   holdfast.platform.host_health:
     units: [haproxy.service]
-    urls: [{url: "http://{{ __NAME_bind }}/", says: NAME does not answer}]
+    urls: [{url: "http://{{ __NAME_bind }}/", says: NAME is not responding}]
