@@ -1,7 +1,7 @@
 ---
-# minutes: the usual duration of `make test SCENARIO=name` on two idle cores, without builds; absent where it is not measured.
-# mirror:  artifacts that are built first, if this machine's mirror lacks them.
-# vendor:  a package that only its vendor publishes. Without it in the mirror the scenario is skipped.
+# minutes: typical duration of `make test SCENARIO=name` on two idle cores, excluding builds; omitted if not measured.
+# mirror:  artifacts to build first if they are missing from this machine's mirror.
+# vendor:  a package that only its vendor publishes. The scenario is skipped unless it is in the mirror.
 scenarios:
   alerts: {minutes: 15}
   ca_rotation: {minutes: 31, mirror: &full [consul, collector]}
@@ -27,8 +27,9 @@ scenarios:
   site: {mirror: *full}
   site_faults: {mirror: *full}
   smoke: {minutes: 14}
+  takeover_full: {mirror: *full}
 
-# Further names for SCENARIO=.
+# Aliases accepted by SCENARIO=.
 aliases:
   edge: [nginx, kong, kong_database, kong_hybrid]
   monitoring: [prometheus, alerts]

@@ -1,76 +1,114 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A site as the last release makes it, on the running lab: ``python -m tests.released``.
+"""Deploy the running lab with an earlier release, then upgrade it: ``python -m tests.released deploy|upgrade``.
 
-Its own code runs, in an environment of its own. Then there are data, copies of them, and a note of what runs since
-when.
+`deploy` runs the release's own code in its own environment, writes data and takes backups. `upgrade` runs this
+checkout with the release's inventory, unchanged.
 """
 
 from __future__ import annotations
 
 import json
 import os
+import shutil
 import subprocess
 import sys
 import tempfile
 from datetime import UTC, datetime
 from pathlib import Path
 
+from tests.chaos.services.elasticsearch import Elasticsearch
 from tests.chaos.services.postgresql import PostgreSQL
+from tests.chaos.services.rabbitmq import RabbitMQ
 from tests.chaos.services.redis import Redis
 from tests.lab.running import ROOT, RunningLab, running
+from tests.runs import good, unchanged
 
-#: The last release, whose names `tests/names.txt` holds.
-COMMIT = "f6f0da5"
+#: The release that deploys each site.
+RELEASES = {"lab": "f6f0da5", "full": "ff3bdb2"}
 MEMBERS = ("data-a1", "data-b1", "data-c1")
-#: Programs that clients are connected to: a takeover restarts none of them.
-UNITS = ("etcd", "haproxy", "patroni", "pgbouncer", "redis-sentinel", "redis-server")
+#: Units that clients are connected to. An upgrade of Holdfast must restart none of them.
+UNITS = (
+    "consul", "elasticsearch", "etcd", "haproxy", "patroni", "pgbouncer", "rabbitmq-server", "redis-sentinel",
+    "redis-server",
+)  # fmt: skip
 
 
-def started(lab: RunningLab) -> dict[str, str]:
-    """Since when the programs of each member run."""
-    command = f"systemctl show -P ExecMainStartTimestampMonotonic {' '.join(UNITS)}"
-    return {host: lab.run(host, command) for host in MEMBERS}
+def start_times(lab: RunningLab) -> dict[str, str]:
+    """Return when each unit of each member started; 0 for a unit that the site does not have."""
+    return {
+        f"{host} {unit}": lab.run(host, f"systemctl show -P ExecMainStartTimestampMonotonic {unit}").strip()
+        for host in MEMBERS
+        for unit in UNITS
+    }
 
 
-def notes(lab: RunningLab) -> Path:
-    """Where the tests find what was."""
+def state_file(lab: RunningLab) -> Path:
+    """Return the file with the backup time and the start times from before the upgrade."""
     return lab.lab.home / "released.json"
 
 
-def export(directory: str) -> None:
-    """Lay down the checkout of the release. Raises CalledProcessError where the history does not reach that far."""
-    packed = subprocess.run(["git", "archive", COMMIT], cwd=ROOT, stdout=subprocess.PIPE, check=True).stdout
+def released_inventory(lab: RunningLab) -> Path:
+    """Return where the release's inventory is kept."""
+    return lab.lab.home / "released-inventory"
+
+
+def consul_kv(lab: RunningLab, arguments: str) -> str:
+    """Run `consul kv` on a server, with the management token."""
+    settings = "CONSUL_HTTP_ADDR=https://127.0.0.1:8501 CONSUL_CACERT=/etc/holdfast/ca.crt CONSUL_HTTP_TOKEN=$(cat)"
+    return lab.run(MEMBERS[0], f"{settings} consul kv {arguments}", lab.secret("consul/management")).strip()
+
+
+def export(commit: str, directory: str) -> None:
+    """Unpack a release. Raises CalledProcessError if the history lacks the commit."""
+    packed = subprocess.run(["git", "archive", commit], cwd=ROOT, stdout=subprocess.PIPE, check=True).stdout
     subprocess.run(["tar", "-x"], cwd=directory, input=packed, check=True)
 
 
 def make(lab: RunningLab, directory: str, target: str) -> None:
-    """Run a target of the release, without this run's settings. Ends with what it said when it fails."""
+    """Run a target of the release, without this run's settings. Exits with its output if it fails."""
     kept = {name: value for name, value in os.environ.items() if not name.startswith(("ANSIBLE_", "HOLDFAST_", "MAKE"))}
     done = subprocess.run(
-        ["make", target, f"LAB={lab.name}"],
+        ["make", target, f"LAB={lab.name}", f"SITE={lab.site}"],
         cwd=directory, env=kept | {"HOLDFAST_LAB_HOME": str(lab.home)}, capture_output=True, text=True, check=False,
     )  # fmt: skip
     if done.returncode:
         sys.exit(f"{done.stderr[-1000:]}\n{done.stdout[-3000:]}")
 
 
-def main() -> None:
-    """Make the site, write to it, and copy it."""
-    lab = running()
+def write(lab: RunningLab, value: str) -> None:
+    """Store a value in every database of the site."""
+    database, cache = PostgreSQL(lab), Redis(lab)
+    database.sql(database.leader(), f"CREATE TABLE {value} AS SELECT generate_series(1, 1000) AS number")
+    cache.cli(cache.leader(), f"set kept {value}")
+    if lab.site == "full":
+        consul_kv(lab, f"put kept {value}")
+        assert Elasticsearch(lab).api(MEMBERS[0], "/orders-kept/_doc/1?refresh=true", "PUT", {"item": value})
+        message = {"routing_key": "orders", "payload": value, "payload_encoding": "string", "properties": {}}
+        assert RabbitMQ(lab).api(MEMBERS[0], "/exchanges/app/amq.default/publish", "POST", message)["routed"]
+
+
+def deploy(lab: RunningLab) -> None:
+    """Deploy with the release. `released` is written before the backup, and `later` after it."""
     with tempfile.TemporaryDirectory() as directory:
-        export(directory)
+        export(RELEASES[lab.site], directory)
+        shutil.copytree(Path(directory, "inventories", lab.site), released_inventory(lab))
         make(lab, directory, "site")
-        database, cache = PostgreSQL(lab), Redis(lab)
-        database.sql(database.leader(), "CREATE TABLE kept AS SELECT generate_series(1, 1000) AS number")
-        cache.cli(cache.leader(), "set kept released")
+        write(lab, "released")
         make(lab, directory, "backup")
-    copied = datetime.now(UTC).isoformat(sep=" ", timespec="seconds")
-    database.sql(database.leader(), "INSERT INTO kept VALUES (1001)")
-    cache.cli(cache.leader(), "set kept later")
-    notes(lab).write_text(json.dumps({"copied": copied, "started": started(lab)}), encoding="utf-8")
+    backup_time = datetime.now(UTC).isoformat(sep=" ", timespec="seconds")
+    write(lab, "later")
+    state = {"backup_time": backup_time, "start_times": start_times(lab)}
+    state_file(lab).write_text(json.dumps(state), encoding="utf-8")
+
+
+def upgrade(lab: RunningLab) -> None:
+    """Run this checkout twice with the release's inventory. The second run must change nothing."""
+    argv = ["ansible-playbook", "-i", str(released_inventory(lab)), "playbooks/site.yml"]
+    print(good(lab.command(*argv, "--diff")))
+    unchanged(lab.command(*argv))
 
 
 if __name__ == "__main__":
-    main()
+    {"deploy": deploy, "upgrade": upgrade}[sys.argv[1]](running())

@@ -1,8 +1,8 @@
 ---
-# A site that the last release made, with data, copies and a record: today's code takes it over, and loses nothing.
+# Release f6f0da5 deploys the default lab, with data, backups and an audit log. The current code upgrades it and loses nothing.
 scenario:
   name: takeover
-  test_sequence: [create, prepare, converge, side_effect ../shared/unchanged.yml, verify, side_effect, destroy]
+  test_sequence: [create, prepare, converge, verify, side_effect, destroy]
 ansible:
   playbooks:
     prepare: prepare.yml

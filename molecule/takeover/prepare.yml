@@ -2,13 +2,13 @@
 - name: Prepare fresh hosts
   ansible.builtin.import_playbook: ../shared/fresh.yml
 
-- name: Let the last release make a site
+- name: Deploy the site with an earlier release
   hosts: localhost
   connection: local
   gather_facts: false
   tasks:
-    - name: Run its own code, and write data
+    - name: Run the release and write data
       ansible.builtin.command:
-        argv: ["{{ ansible_playbook_python }}", -m, tests.released]
+        argv: ["{{ ansible_playbook_python }}", -m, tests.released, deploy]
         chdir: "{{ lookup('env', 'MOLECULE_PROJECT_DIRECTORY') }}"
       changed_when: true

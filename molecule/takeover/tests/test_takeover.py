@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""After the first runs of today's code: programs went on running, data are there, the record is whole."""
+"""After the upgrade: no database restarted, and the data and the audit log are intact."""
 
 from __future__ import annotations
 
@@ -10,20 +10,19 @@ import json
 from tests.chaos.services.postgresql import PostgreSQL
 from tests.chaos.services.redis import Redis
 from tests.integration.conftest import RunningLab
-from tests.released import notes, started
+from tests.released import start_times, state_file
 from tests.runs import good
 
 
-def test_clients_have_felt_nothing(lab: RunningLab) -> None:
-    assert started(lab) == json.loads(notes(lab).read_text(encoding="utf-8"))["started"]
+def test_upgrade_restarts_no_database(lab: RunningLab) -> None:
+    assert start_times(lab) == json.loads(state_file(lab).read_text(encoding="utf-8"))["start_times"]
 
 
-def test_data_are_there(lab: RunningLab) -> None:
+def test_postgresql_and_redis_keep_their_data(lab: RunningLab) -> None:
     database, cache = PostgreSQL(lab), Redis(lab)
-    assert database.sql(database.leader(), "SELECT count(*) FROM kept") == "1001"
+    assert database.sql(database.leader(), "SELECT count(*) FROM released JOIN later USING (number)") == "1000"
     assert cache.cli(cache.leader(), "get kept") == "later"
 
 
-def test_the_record_is_whole(lab: RunningLab) -> None:
-    said = good(lab.make("evidence", "LAST=50"))
-    assert "backup" in said
+def test_audit_log_of_the_release_verifies(lab: RunningLab) -> None:
+    assert "backup" in good(lab.make("evidence", "LAST=50"))
