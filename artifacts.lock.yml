@@ -1,13 +1,13 @@
 ---
-# What a site installs that its distribution does not package, with exact versions. docs/artifacts.md explains the keys;
-# `make mirror` builds or fetches it, `make mirror-list` prints where all of it comes from.
+# Pinned versions of the binaries and images that a site installs and its distribution does not package. docs/artifacts.md
+# documents the keys. `make mirror` builds or downloads the artifacts, and `make mirror-list` lists their sources.
 #
-# The sums under `build` are of what this version of Go makes on any machine. A vendor's download is held against the
-# checksum file that the vendor publishes beside it, or against `release.sha256` where a site pins it.
+# The checksums under `build` are reproducible on any machine with this Go version. An upstream download is verified against
+# the checksum file that upstream publishes next to it, or against `release.sha256` if a site pins it.
 go: 1.26.8
 
 artifacts:
-  # Its images' tags are those that kubeadm asks for; so are the versions of etcd, coredns and pause below.
+  # The image tags are the ones that kubeadm expects, as are the versions of etcd, coredns and pause below.
   kubernetes:
     version: 1.36.3
     install: [kubeadm, kubelet, kubectl]
@@ -25,7 +25,7 @@ artifacts:
         kube-proxy: k8s.io/kubernetes/cmd/kube-proxy
       modules:
         k8s.io/kubernetes: v{version}
-      # The module names its own parts by directories, which only its repository has; these are the same, published.
+      # The module refers to its staging modules by paths that exist only in its repository. These are their published versions.
       replace:
         k8s.io/api: &staging v0.36.3
         k8s.io/apiextensions-apiserver: *staging
@@ -60,7 +60,7 @@ artifacts:
         k8s.io/sample-cli-plugin: *staging
         k8s.io/sample-controller: *staging
         k8s.io/streaming: *staging
-      # Without them kubeadm takes itself for version 1.0, and looks for that version of everything.
+      # Without these, kubeadm assumes that it is version 1.0 and looks for that version of every component.
       stamps:
         k8s.io/component-base/version.gitVersion: v{version}
         k8s.io/component-base/version.gitMajor: "{major}"
@@ -180,7 +180,7 @@ artifacts:
         github.com/flannel-io/flannel: v{version}
       stamps:
         github.com/flannel-io/flannel/pkg/version.Version: v{version}
-      # The backend of one cloud, which would bring its clients with it, and one that is in C; vxlan is what a site uses.
+      # Omit a cloud backend that would pull in its client libraries, and a backend written in C. Sites use vxlan.
       omit:
         github.com/flannel-io/flannel/main.go:
           - github.com/flannel-io/flannel/pkg/backend/tencentvpc
@@ -192,7 +192,7 @@ artifacts:
         packages: [conntrack, ipset, iptables, nftables]
         links: *iptables
 
-  # Enforces network policies, at sites that say site_network_policies.
+  # Enforces network policies at sites that set site_network_policies.
   kube-network-policies:
     version: 0.8.0
     build:
@@ -200,7 +200,7 @@ artifacts:
         netpol: sigs.k8s.io/kube-network-policies/cmd
       modules:
         sigs.k8s.io/kube-network-policies: v{version}
-      # Packets come to it by the target NFQUEUE, which kernels without nft_queue have, too. The bytes are a struct xt_NFQ_info_v3.
+      # Queue packets with the NFQUEUE target, which also works on kernels without nft_queue. The bytes are a struct xt_NFQ_info_v3.
       edit:
         sigs.k8s.io/kube-network-policies/pkg/networkpolicy/controller.go:
           '"github.com/google/nftables/expr"': '"github.com/google/nftables/expr"; "github.com/google/nftables/xt"'
@@ -225,7 +225,7 @@ artifacts:
     images:
       metrics-server: {reference: "registry.k8s.io/metrics-server/metrics-server:v{version}"}
 
-  # Upstream's is a program in C, in its image only.
+  # The upstream binary is written in C and is published only in its image.
   pause:
     version: 3.10.2
     build:
@@ -236,8 +236,8 @@ artifacts:
     images:
       pause: {reference: "registry.k8s.io/pause:{version}"}
 
-  # Collects logs on hosts. The version is that of the OpenTelemetry Collector which it is made of; go.mod beside its
-  # sources names each part.
+  # Collects logs on hosts. The version is that of the OpenTelemetry Collector it is built from. The go.mod next to its
+  # sources lists each component.
   collector:
     version: 0.165.0
     install: [holdfast-collector]
@@ -249,7 +249,7 @@ artifacts:
       sha256:
         amd64: e5f5c5e20609d5d470765a50d44b5e7385e9dc500efb6c13960f719e195309e9
 
-  # The last line under an open licence (MPL 2.0). For a newer one, give its version in a lock file of your own.
+  # The last release series under an open-source license (MPL 2.0). To use a newer version, pin it in your own lock file.
   consul:
     version: 1.14.11
     install: [consul]
@@ -263,7 +263,7 @@ artifacts:
       modules:
         github.com/hashicorp/consul: v{version}
 
-  # Keeps and shows traces. Its module goes by another version than its releases.
+  # Stores and displays traces. Its Go module version differs from its release version.
   jaeger:
     version: 2.12.0
     install: [jaeger]

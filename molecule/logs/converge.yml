@@ -1,3 +1,3 @@
 ---
-- name: Run the whole site
+- name: Converge the site
   ansible.builtin.import_playbook: ../../playbooks/site.yml

@@ -1,5 +1,5 @@
 ---
-# What all hosts say, in Elasticsearch. Its site is inventories/logs.
+# Centralized logging in Elasticsearch. The site is inventories/logs.
 scenario:
   name: logs
   test_sequence:

@@ -1,5 +1,5 @@
 ---
-# What all hosts say, in Loki. Its site is inventories/loki.
+# Centralized logging in Loki. The site is inventories/loki.
 scenario:
   name: loki
 ansible:

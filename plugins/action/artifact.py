@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Install programs that the distribution does not package: the controller's half, which has the mirror."""
+"""Controller side of `artifact`: install binaries that the distribution does not package, from the mirror."""
 
 from __future__ import annotations
 
@@ -28,15 +28,15 @@ class ActionModule(bringing.Bringing):
     }
 
     def offered(
-        self, given: Mapping[str, Any], lock: artifact_lock.Lock, mirror: Path, url: str
+        self, params: Mapping[str, Any], lock: artifact_lock.Lock, mirror: Path, url: str
     ) -> tuple[dict[str, Any], dict[str, Any], dict[str, Path]]:
-        """See Bringing. Images are only asked for."""
-        if given["keep"] < 1:
-            raise AnsibleActionFail(f"keep ({given['keep']}): the version in use always stays; give 1 or more")
-        for name, path in given["hold"].items():
-            if name not in given["names"]:
-                raise AnsibleActionFail(f"hold.{name} ({path}): is not among names, so nothing is to be held")
-        wanted, files = artifacts_mirror.offers(mirror, lock.chosen(given["names"]), url)
-        images, _ = artifacts_mirror.images(mirror, lock.images(given["images"]), url)
-        arguments = {key: given[key] for key in ("names", "images", "hold", "keep", "state")}
-        return arguments, {"wanted": wanted, "images": images}, files
+        """See MirrorAction. Images are only checked, not uploaded."""
+        if params["keep"] < 1:
+            raise AnsibleActionFail(f"keep ({params['keep']}): must be at least 1; the active version is always kept")
+        for name, path in params["hold"].items():
+            if name not in params["names"]:
+                raise AnsibleActionFail(f"hold.{name} ({path}): cannot hold an artifact that is not listed in names")
+        artifacts, files = artifacts_mirror.offers(mirror, lock.chosen(params["names"]), url)
+        images, _ = artifacts_mirror.images(mirror, lock.images(params["images"]), url)
+        arguments = {key: params[key] for key in ("names", "images", "hold", "keep", "state")}
+        return arguments, {"wanted": artifacts, "images": images}, files

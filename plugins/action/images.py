@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Bring container images to a host's containerd: the controller's half, which has the mirror."""
+"""Controller side of `images`: import container images from the mirror into a host's containerd."""
 
 from __future__ import annotations
 
@@ -20,8 +20,8 @@ class ActionModule(bringing.Bringing):
     arguments: ClassVar = {**bringing.ARGUMENTS, "pull": {"type": "bool", "default": False}}
 
     def offered(
-        self, given: Mapping[str, Any], lock: artifact_lock.Lock, mirror: Path, url: str
+        self, params: Mapping[str, Any], lock: artifact_lock.Lock, mirror: Path, url: str
     ) -> tuple[dict[str, Any], dict[str, Any], dict[str, Path]]:
-        """See Bringing."""
-        wanted, files = artifacts_mirror.images(mirror, lock.images(given["names"]), url)
-        return {key: given[key] for key in ("names", "pull")}, {"wanted": wanted}, files
+        """See MirrorAction."""
+        images, files = artifacts_mirror.images(mirror, lock.images(params["names"]), url)
+        return {key: params[key] for key in ("names", "pull")}, {"wanted": images}, files

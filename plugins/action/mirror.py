@@ -32,26 +32,26 @@ ARGUMENTS = {
 class ActionModule(ActionBase):
     """Action `holdfast.platform.mirror`."""
 
-    BYPASS_HOST_LOOP = True  # once for a play
+    BYPASS_HOST_LOOP = True  # once per play
     _requires_connection = False
 
     def run(self, tmp: str | None = None, task_vars: dict[str, Any] | None = None) -> dict[str, Any]:
-        """Read the lock file, make what is missing, tell where all of it comes from."""
+        """Read the lock file, download or build the missing artifacts, and list their sources."""
         result: dict[str, Any] = super().run(tmp, task_vars)
-        _, given = self.validate_argument_spec(ARGUMENTS)
-        directory = artifacts_mirror.default(given["directory"])
-        begun = time.monotonic()
+        _, params = self.validate_argument_spec(ARGUMENTS)
+        directory = artifacts_mirror.default(params["directory"])
+        started = time.monotonic()
 
-        def say(text: str) -> None:
-            self._display.display(f"[{time.monotonic() - begun:6.1f} s] {text}")
+        def log(text: str) -> None:
+            self._display.display(f"[{time.monotonic() - started:6.1f} s] {text}")
 
         try:
-            lock = artifact_lock.load(given["lock"])
-            artifacts = lock.chosen(name for name in given["names"] if name)
-            architecture = given["architecture"] or elf.KERNEL[platform.machine()]
-            mirror = artifacts_mirror.Mirror(directory, architecture, given["source"], say)
+            lock = artifact_lock.load(params["lock"])
+            artifacts = lock.chosen(name for name in params["names"] if name)
+            architecture = params["architecture"] or elf.KERNEL[platform.machine()]
+            mirror = artifacts_mirror.Mirror(directory, architecture, params["source"], log)
             missing = mirror.missing(artifacts)
-            filling = given["state"] == "filled"
+            filling = params["state"] == "filled"
             if filling and not self._task.check_mode:
                 mirror.fill(artifacts)
             rows = mirror.listed(artifacts)

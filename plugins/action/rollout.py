@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The controller's half of `rollout`: the host's members and guards, the check of its peers, the wait for its boot."""
+"""Controller side of `rollout`: describe the host's members and guards, check its peers, and wait for it to boot."""
 
 from __future__ import annotations
 
@@ -41,14 +41,14 @@ class ActionModule(MembersAction):
         "timeout": {"type": "int", "default": 600},
     }
 
-    def perform(self, given: Mapping[str, Any]) -> dict[str, Any]:
-        """Do what `step` says. A lost connection fails the task, so that the play can still clean up."""
-        host, step = str(self.variables["inventory_hostname"]), given["step"]
-        arguments = {key: given[key] for key in ("step", "name", "entry", "healthy", "target", "timeout")}
+    def perform(self, params: Mapping[str, Any]) -> dict[str, Any]:
+        """Run the requested step. A lost connection fails the task, so that the play can still clean up."""
+        host, step = str(self.variables["inventory_hostname"]), params["step"]
+        arguments = {key: params[key] for key in ("step", "name", "entry", "healthy", "target", "timeout")}
         if step not in ("enqueue", "finish"):
-            arguments["members"] = self.guarded(self.members(host, given["services"]))
+            arguments["members"] = self.guarded(self.members(host, params["services"]))
         if step == "check":
-            self._check_peers(host, given["peers"], given["survey"])
+            self._check_peers(host, params["peers"], params["survey"])
         try:
             return self._reboot(arguments) if step == "reboot" else self._module(arguments)
         except AnsibleConnectionFailure as error:
@@ -58,7 +58,7 @@ class ActionModule(MembersAction):
         return dict(self._execute_module(MODULE, module_args=dict(arguments), task_vars=self.variables))
 
     def _check_peers(self, host: str, peers: Mapping[str, list[str]], survey: Mapping[str, Any]) -> None:
-        """Guard the services that have no guard of their own: their other members have to serve."""
+        """Guard the services that have no guard of their own: their other members must be up."""
         reasons = [
             plan.objection(
                 self.catalogue.service(service),
@@ -85,7 +85,7 @@ class ActionModule(MembersAction):
             raise AnsibleActionFail(f"{self.target} is unreachable, and was not rebooted")
         try:
             result = self._module(arguments)
-        except AnsibleConnectionFailure:  # the reboot may be under way: look, and do not ask again
+        except AnsibleConnectionFailure:  # the reboot may be in progress: poll, and do not request it again
             result = {"changed": True}
         if result.get("failed"):
             return result
@@ -95,7 +95,7 @@ class ActionModule(MembersAction):
                 state = "has not rebooted" if now else "is still unreachable"
                 raise AnsibleActionFail(f"{self.target} {state} after {arguments['timeout']} s; check its console")
             time.sleep(2)
-        # sshd accepts logins early, and the first connections may still be cut.
+        # sshd accepts logins early, and the first connections may still be dropped.
         while error := contact.execute(self, "ansible.builtin.ping", {}, self.variables, ATTEMPT)[1]:
             if time.monotonic() > end:
                 raise AnsibleActionFail(f"{self.target} has not finished booting: {error}")

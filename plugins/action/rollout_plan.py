@@ -31,30 +31,32 @@ class ActionModule(MembersAction):
         "target": {"type": "str", "default": ""},
     }
 
-    def perform(self, given: Mapping[str, Any]) -> dict[str, Any]:
-        """Return the plan, or fail with the reasons against the operation."""
+    def perform(self, params: Mapping[str, Any]) -> dict[str, Any]:
+        """Return the plan, or fail with the reasons for refusing the operation."""
         placed = self.placed()
-        guarded = [one.name for one in placed if role_variables.defines(one, "guard")]
-        site = plan.Site(placed, self.carriers(), guarded, given["survey"], time.time())
+        guarded = [service.name for service in placed if role_variables.defines(service, "guard")]
+        site = plan.Site(placed, self.carriers(), guarded, params["survey"], time.time())
         try:
-            made = self._plan(given, site)
+            planned = self._plan(params, site)
         except plan.Refused as refusal:
             raise AnsibleActionFail(
-                f"The {given['operation']} was refused, and nothing was changed.\n{refusal}"
+                f"The {params['operation']} was refused, and nothing was changed.\n{refusal}"
             ) from None
-        delivered = result_file.deliver({key: made[key] for key in ("hosts", "lines")}, self.variables, self._templar)
-        return {**delivered, "plan": made}
+        delivered = result_file.deliver(
+            {key: planned[key] for key in ("hosts", "lines")}, self.variables, self._templar
+        )
+        return {**delivered, "plan": planned}
 
-    def _plan(self, given: Mapping[str, Any], site: plan.Site) -> dict[str, Any]:
-        zones, hosts = ([one.strip() for one in given[key] if one.strip()] for key in ("zones", "hosts"))
-        if given["operation"] == "reboot":
-            return plan.plan(plan.Request("", zones, hosts, given["needed"], given["all"]), site)
-        names = self.selected(given["service"])
+    def _plan(self, params: Mapping[str, Any], site: plan.Site) -> dict[str, Any]:
+        zones, hosts = ([name.strip() for name in params[key] if name.strip()] for key in ("zones", "hosts"))
+        if params["operation"] == "reboot":
+            return plan.plan(plan.Request("", zones, hosts, params["needed"], params["all"]), site)
+        names = self.selected(params["service"])
         if len(names) != 1:
-            raise plan.Refused("site_service: name exactly one service")
+            raise plan.Refused("site_service: specify exactly one service")
         service = self.catalogue.service(names[0])
-        if given["operation"] == "switchover":
-            return switchover.plan(service, given["target"], site)
+        if params["operation"] == "switchover":
+            return switchover.plan(service, params["target"], site)
         if service.units == ():
             raise plan.Refused(f"{service.name} has no systemd units of its own to restart; reboot its hosts instead")
         return plan.plan(plan.Request(service.name, zones, hosts), site)

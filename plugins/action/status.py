@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The controller's half of `status`: ask one host, or add up what all hosts reported."""
+"""Controller side of `status`: query one host, or aggregate the reports of all hosts."""
 
 from __future__ import annotations
 
@@ -40,38 +40,40 @@ class ActionModule(MembersAction):
         "skipped": {"type": "list", "elements": "str", "default": []},
     }
 
-    def perform(self, given: Mapping[str, Any]) -> dict[str, Any]:
-        """Do what `operation` says."""
-        only = self.selected(given["services"], tags=True)
-        if given["operation"] == "collect":
-            return {"changed": False, "host": self._collect(only, given["timeout"])}
-        if given["operation"] == "report":
-            return self._report(only, given)
-        down = [host for host, one in given["survey"].items() if one["error"]]
+    def perform(self, params: Mapping[str, Any]) -> dict[str, Any]:
+        """Run the requested operation."""
+        only = self.selected(params["services"], tags=True)
+        if params["operation"] == "collect":
+            return {"changed": False, "host": self._collect(only, params["timeout"])}
+        if params["operation"] == "report":
+            return self._report(only, params)
+        down = [host for host, item in params["survey"].items() if item["error"]]
         skipped = unverifiable.services(self.placed(), self.carriers(), down)
         return {
             "changed": False,
             "round_trips": 0,
-            "skipped_services": [one for one in skipped if not only or one in only],
+            "skipped_services": [item for item in skipped if not only or item in only],
         }
 
     def _collect(self, only: list[str], timeout: int) -> dict[str, Any]:
         host = self.target
-        members, unasked = self.members(host, only), {}
+        members, login_errors = self.members(host, only), {}
         for member in members if host == self.variables["inventory_hostname"] else ():
             try:
                 member.update(self.guarded([member], lock=False)[0])
             except AnsibleError as error:  # such as a secret that no deployment has created yet
-                unasked[member["service"]] = f"cannot log in: {error}"
+                login_errors[member["service"]] = f"cannot log in: {error}"
         arguments = {"members": members, "timeout": timeout}
         result, error_text = contact.execute(self, "holdfast.platform.status", arguments, self.variables, timeout)
         reports = result.get("members", {})
-        for service in unasked.keys() & reports.keys():
-            reports[service]["problems"].append(unasked[service])
+        for service in login_errors.keys() & reports.keys():
+            reports[service]["problems"].append(login_errors[service])
         return {
             "zone": str(self.setting(host, "zone") or ""),
             "error": error_text,
-            "expected": [one.name for one in self.services(host, only) if request.observable(one)],
+            "expected": [
+                service_spec.name for service_spec in self.services(host, only) if request.observable(service_spec)
+            ],
             "members": reports,
             "backups": result.get("backups", []),
             "certificates": result.get("certificates", {}),
@@ -79,12 +81,12 @@ class ActionModule(MembersAction):
             "journal": result.get("journal", {}),
         }
 
-    def _report(self, only: list[str], given: Mapping[str, Any]) -> dict[str, Any]:
+    def _report(self, only: list[str], params: Mapping[str, Any]) -> dict[str, Any]:
         records = []
         with suppress(evidence.EvidenceError):
             records = evidence.readable(evidence.read(evidence_file.path(self.variables, self._templar))[0])
         failed: dict[str, list[str]] = {}
-        for host, services in given["failures"].items():
+        for host, services in params["failures"].items():
             for service in services:
                 failed.setdefault(service, []).append(host)
         site = {
@@ -95,11 +97,11 @@ class ActionModule(MembersAction):
             "failed": failed,
         }
         status = summary.summarize(
-            (one for one in self.placed() if not only or one.name in only), given["survey"], site
+            (entry for entry in self.placed() if not only or entry.name in only), params["survey"], site
         )
-        unlisted = sorted(failed.keys() - {one["name"] for one in status["services"]})
+        unlisted = sorted(failed.keys() - {entry["name"] for entry in status["services"]})
         notes = [f"{name}: verification failed on {human.some(failed[name])}" for name in unlisted]
-        if given["skipped"]:
-            notes.append(f"not verified in depth while hosts are unreachable: {', '.join(given['skipped'])}")
-        lines = screen.lines(status, given["width"], notes)
+        if params["skipped"]:
+            notes.append(f"not verified in depth while hosts are unreachable: {', '.join(params['skipped'])}")
+        lines = screen.lines(status, params["width"], notes)
         return {**result_file.deliver({**status, "lines": lines}, self.variables, self._templar), "status": status}

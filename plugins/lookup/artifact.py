@@ -1,25 +1,25 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Look up an artifact of the lock file."""
+"""Look up an artifact's version in the lock file."""
 
 from __future__ import annotations
 
 DOCUMENTATION = r"""
 name: artifact
-short_description: The version of an artifact of the lock file
+short_description: Look up an artifact's version in the lock file
 version_added: 0.1.0
 author: [Holdfast founders (@holdfast)]
 description:
-  - Reads the lock file, C(artifacts.lock.yml) of the collection if the site has none of its own.
+  - Reads the site's lock file, or the collection's C(artifacts.lock.yml) if the site has none.
 options:
   _terms:
-    description: Names of artifacts.
+    description: Artifact names.
     type: list
     elements: str
     required: true
   lock:
-    description: Another lock file than the collection's.
+    description: Lock file to use instead of the collection's.
     type: path
     vars:
       - name: mirror_lock
@@ -30,7 +30,7 @@ seealso:
 """
 
 EXAMPLES = r"""
-- name: Show which version of Kubernetes there is
+- name: Show the pinned Kubernetes version
   ansible.builtin.debug:
     msg: "{{ lookup('holdfast.platform.artifact', 'kubernetes') }}"
 """

@@ -1,25 +1,25 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Look up a container image of the lock file."""
+"""Look up a container image's reference in the lock file."""
 
 from __future__ import annotations
 
 DOCUMENTATION = r"""
 name: image
-short_description: The reference of a container image of the lock file
+short_description: Look up a container image's reference in the lock file
 version_added: 0.1.0
 author: [Holdfast founders (@holdfast)]
 description:
-  - Reads the lock file, C(artifacts.lock.yml) of the collection if the site has none of its own.
+  - Reads the site's lock file, or the collection's C(artifacts.lock.yml) if the site has none.
 options:
   _terms:
-    description: Names of images.
+    description: Image names.
     type: list
     elements: str
     required: true
   lock:
-    description: Another lock file than the collection's.
+    description: Lock file to use instead of the collection's.
     type: path
     vars:
       - name: mirror_lock
@@ -30,7 +30,7 @@ seealso:
 """
 
 EXAMPLES = r"""
-- name: Show which pause container there is
+- name: Show the reference of the pause image
   ansible.builtin.debug:
     msg: "{{ lookup('holdfast.platform.image', 'pause') }}"
 """

@@ -1,26 +1,26 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Look up where the services of a host tell what they do."""
+"""Look up the log sources of a host's services."""
 
 from __future__ import annotations
 
 DOCUMENTATION = r"""
 name: logs
-short_description: Where the services of a host tell what they do
+short_description: Look up the log sources of a host's services
 version_added: 0.1.0
 author: [Holdfast founders (@holdfast)]
 description:
-  - Takes C(logs) of the descriptors of all services that the current host has.
+  - Collects the C(logs) key from the descriptors of all services on the current host.
 options:
   _terms:
-    description: None is taken.
+    description: This lookup takes no terms.
     type: list
     elements: str
 """
 
 EXAMPLES = r"""
-- name: Show whose lines are whose
+- name: Show the log sources and their services
   ansible.builtin.debug:
     msg: "{{ lookup('holdfast.platform.logs') }}"
 """
@@ -28,9 +28,9 @@ EXAMPLES = r"""
 RETURN = r"""
 _raw:
   description:
-    - One item, a mapping. C(units) has the service of each unit whose lines are in the journal.
-    - C(files) has the service of each file, whose name may have V(*). C(audit), too, of files that say who did what.
-    - C(containers) are the files of containers.
+    - A single dictionary. C(units) maps each systemd unit that logs to the journal to its service.
+    - C(files) maps each log file to its service, and C(audit) does the same for audit logs. Paths may contain V(*).
+    - C(containers) lists the container log files.
   type: list
   elements: dict
   sample:
@@ -52,7 +52,7 @@ class LookupModule(HostLookup):
     """`lookup('holdfast.platform.logs')`."""
 
     def found(self, services: Sequence[Service], catalogue: Catalogue, inventory: Inventory) -> dict[str, Any]:  # noqa: ARG002 - the interface
-        """Make the mapping."""
+        """Return the log sources of the services."""
         units = {
             unit: service.name
             for service in services

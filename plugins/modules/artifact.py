@@ -7,80 +7,81 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: artifact
-short_description: Install programs that the distribution does not package
+short_description: Install binaries that the distribution does not package
 version_added: 0.1.0
 author:
   - Holdfast founders (@holdfast)
 description:
-  - Brings the versions that the lock file names into use, for all artifacts of a host in one call. Each version has a
-    directory of its own below C(/opt/holdfast/artifacts); a link says which is in use.
-  - Sums, contents and architecture are checked before anything that is in use changes. A version that the host
-    has is linked and not fetched, so going back to an older lock file is a change of links.
-  - It starts and restarts nothing.
-  - The same call tells which container images the host lacks, for M(holdfast.platform.images).
+  - Activates the versions that the lock file pins, for all artifacts of a host in one call. Each version has its own
+    directory under C(/opt/holdfast/artifacts), and a symlink selects the active one.
+  - Checksums, contents and architecture are verified before any active version changes. A version that is already on
+    the host is not downloaded again, so a rollback to an older lock file only changes symlinks.
+  - Does not start or restart any service.
+  - Also reports which container images are missing on the host, for M(holdfast.platform.images).
 attributes:
   check_mode:
     support: full
-    description: Says what would be installed and linked. Nothing is transferred.
+    description: Reports what would be installed and linked. Nothing is transferred.
   diff_mode:
     support: full
-    description: Shows which version is in use.
+    description: Shows the change of the active version.
 options:
   names:
-    description: Artifacts of the lock file that have programs for hosts.
+    description: Artifacts to install. Each must be in the lock file and provide binaries for hosts.
     type: list
     elements: str
     required: true
   url:
     description:
-      - Where hosts get them, when the mirror's directory is published by a web server, C(http) or C(https). What they
-        get is held against the sums of the mirror on the controller.
-      - Without it, the controller brings what a host lacks.
+      - C(http) or C(https) URL of a web server that serves the mirror directory. Hosts download from this URL and
+        verify the archives against the checksums in the controller's mirror.
+      - If omitted, the controller uploads the missing artifacts.
     type: str
   images:
-    description: Images of the lock file, of which RV(missing_images) tells those that containerd does not have.
+    description: Images from the lock file to check. RV(missing_images) lists those that containerd does not have.
     type: list
     elements: str
     default: []
   hold:
     description:
-      - A file for each artifact that must not change while this file is there, such as the kubelet of a node that has
-        joined its cluster. It stays at the version in use, which RV(held) tells. One that was never installed is.
+      - Maps artifacts to files. While the file exists, the artifact stays at its active version, which RV(held)
+        reports. Use this for the kubelet of a node that has joined its cluster, for example.
+      - An artifact that was never installed is installed regardless.
     type: dict
     default: {}
   keep:
-    description: How many versions stay on the host, those in use now and before among them.
+    description: Number of versions to keep on the host, including the active and the previous version.
     type: int
     default: 2
   state:
     description:
-      - V(present) brings the versions into use. V(fetched) leaves that to a later call, and has them ready in
-        RV(places).
+      - V(present) activates the versions. V(fetched) only downloads them to the directories in RV(places), for a later
+        call to activate.
     type: str
     choices: [present, fetched]
     default: present
   directory:
-    description: The mirror on the controller. See M(holdfast.platform.mirror).
+    description: Mirror directory on the controller. See M(holdfast.platform.mirror).
     type: path
   lock:
-    description: Another lock file than the collection's.
+    description: Lock file to use instead of the collection's.
     type: path
   payload:
-    description: Private. What the controller's half of this module asks of the host's half.
+    description: Internal. Data that the action plugin passes to the module.
     type: dict
 seealso:
   - module: holdfast.platform.mirror
 """
 
 EXAMPLES = r"""
-- name: Install the programs
+- name: Install the binaries
   holdfast.platform.artifact:
     names: [containerd, cni-plugins, kubernetes]
     images: [pause, kube-proxy]
     hold: {kubernetes: /etc/kubernetes/kubelet.conf}
   register: programs
 
-- name: Install what a web server of the site holds
+- name: Install etcd from the site's web server
   holdfast.platform.artifact:
     names: [etcd]
     url: http://mirror.example.org/holdfast
@@ -88,28 +89,30 @@ EXAMPLES = r"""
 
 RETURN = r"""
 programs:
-  description: The programs in use that are others now, or would be in check mode.
+  description: Active binaries that changed, or would change in check mode.
   type: list
   elements: str
   returned: success
   sample: [kubeadm, kubectl, kubelet]
 missing:
-  description: Artifacts that were fetched, or would be in check mode.
+  description: Artifacts that were downloaded, or would be in check mode.
   type: list
   elements: str
   returned: success
 places:
-  description: The directory of each artifact's version, with its programs; of those that are not held.
+  description: The version directory that contains each artifact's binaries. Held artifacts are omitted.
   type: dict
   returned: success
   sample: {etcd: /opt/holdfast/artifacts/etcd/3.6.8-67e8f4a570be}
 held:
-  description: Artifacts that stay at another version than the lock file's, because of O(hold), and at which.
+  description: Artifacts that O(hold) keeps at a version other than the lock file's, with that version.
   type: dict
   returned: success
   sample: {kubernetes: 1.35.4}
 missing_images:
-  description: References of the images that containerd lacks, or has with other contents. Where it does not run, all.
+  description:
+    - References of the images that are missing from containerd or whose contents differ. All images if containerd is
+      not running.
   type: list
   elements: str
   returned: success
@@ -141,28 +144,28 @@ def main() -> None:
     )
     payload = module.params["payload"]
     if payload is None:
-        module.fail_json(msg="this module is called by its action plugin only")
+        module.fail_json(msg="this module must be called through its action plugin")
     try:
         host = versions.Host(platform.machine(), payload["files"])
-        wanted = [versions.Wanted.of(given) for given in payload["wanted"]]
-        held = host.held(wanted, module.params["hold"])
-        steps = host.plan([one for one in wanted if one.name not in held])
+        specs = [versions.Wanted.of(entry) for entry in payload["wanted"]]
+        held = host.held(specs, module.params["hold"])
+        steps = host.plan([spec for spec in specs if spec.name not in held])
         images = artifact_images.wanted(payload["images"], host.architecture)
         missing_images = artifact_images.lacking(images, artifact_images.found()) if images else []
-        # What neither a web server has nor was brought here yet.
-        ask = [step.offer.sha256 for step in steps if step.fetch and not step.offer.url]
-        ask = [digest for digest in ask if digest not in payload["files"]]
-        fetched = module.params["state"] == "fetched"
-        if not module.check_mode and not ask:
-            host.fetch(steps) if fetched else host.apply(steps, module.params["keep"])
+        # Archives that have no download URL and have not been uploaded yet.
+        to_upload = [step.offer.sha256 for step in steps if step.fetch and not step.offer.url]
+        to_upload = [digest for digest in to_upload if digest not in payload["files"]]
+        download_only = module.params["state"] == "fetched"
+        if not module.check_mode and not to_upload:
+            host.fetch(steps) if download_only else host.apply(steps, module.params["keep"])
     except (Failed, OSError) as error:
         module.fail_json(msg=str(error))
-    changed = [] if fetched else [step for step in steps if step.changed]
+    changed = [] if download_only else [step for step in steps if step.changed]
     module.exit_json(
         changed=bool(changed) or any(step.fetch for step in steps),
-        ask=ask,
+        ask=to_upload,
         places={step.wanted.name: str(step.target) for step in steps},
-        programs=[] if ask and not module.check_mode else versions.changed_programs(changed),
+        programs=[] if to_upload and not module.check_mode else versions.changed_programs(changed),
         missing=[step.wanted.name for step in steps if step.fetch],
         held=held,
         missing_images=[image.reference for image in missing_images],

@@ -7,21 +7,21 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: collector_health
-short_description: Check that a host's log collector runs and sees its files
+short_description: Check that a host's log collector is running and can see its log files
 version_added: 0.1.0
 author:
   - Holdfast founders (@holdfast)
 description:
   - Fails if the collector is not running, or if its sandbox hides a declared log file or directory.
-  - Warns of a declared directory that does not exist.
+  - Warns if a declared directory does not exist.
   - Writes O(marker) to the journal, so that M(holdfast.platform.logs) can check that it is delivered.
 attributes:
   check_mode:
     support: full
-    description: It changes nothing, and also writes the marker.
+    description: Writes the marker in check mode too, and changes nothing else.
   diff_mode:
     support: none
-    description: It changes nothing.
+    description: The module changes nothing.
 options:
   unit:
     description: The collector's systemd unit.
@@ -48,7 +48,7 @@ EXAMPLES = r"""
 
 RETURN = r"""
 problems:
-  description: What is wrong.
+  description: The problems that were detected.
   type: list
   elements: str
   returned: always

@@ -7,47 +7,47 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: images
-short_description: Bring container images to containerd without a registry
+short_description: Import container images into containerd without a registry
 version_added: 0.1.0
 author:
   - Holdfast founders (@holdfast)
 description:
-  - Imports the images of the lock file that containerd does not have, in the namespace that Kubernetes uses.
-  - An image is there when its reference is, and is of the id that the mirror names. So one that was made anew under
-    the same tag replaces the old one.
-  - All archives are held against their sums before the first one is imported.
+  - Imports images from the lock file that are missing from containerd's Kubernetes namespace.
+  - An image is present if its reference exists and has the ID that the mirror records. An image that was rebuilt under
+    the same tag therefore replaces the old one.
+  - The checksums of all archives are verified before the first import.
 attributes:
   check_mode:
     support: full
-    description: Says which images are missing. Nothing is transferred. Where containerd does not run, all are.
+    description: Reports the missing images, or all images if containerd is not running. Nothing is transferred.
   diff_mode:
     support: none
     description: Images are not shown.
 options:
   names:
-    description: Images of the lock file.
+    description: Names of images in the lock file.
     type: list
     elements: str
     required: true
   pull:
     description:
-      - Whether containerd pulls the images of which the mirror has no archive, from where their references or the
-        files in C(/etc/containerd/certs.d) say. Otherwise such an image is an error.
+      - Whether containerd pulls images that have no archive in the mirror, from the registry in their reference or as
+        configured in C(/etc/containerd/certs.d). Otherwise a missing archive is an error.
     type: bool
     default: false
   url:
     description:
-      - Where hosts get the archives, when the mirror's directory is published by a web server, C(http) or C(https).
-      - Without it, the controller brings what a host lacks.
+      - C(http) or C(https) URL of a web server that serves the mirror directory. Hosts download the archives from it.
+      - If omitted, the controller uploads the missing archives.
     type: str
   directory:
-    description: The mirror on the controller. See M(holdfast.platform.mirror).
+    description: Mirror directory on the controller. See M(holdfast.platform.mirror).
     type: path
   lock:
-    description: Another lock file than the collection's.
+    description: Lock file to use instead of the collection's.
     type: path
   payload:
-    description: Private. What the controller's half of this module asks of the host's half.
+    description: Internal. Data that the action plugin passes to the module.
     type: dict
 seealso:
   - module: holdfast.platform.artifact
@@ -55,7 +55,7 @@ seealso:
 """
 
 EXAMPLES = r"""
-- name: Bring the images
+- name: Import the images
   holdfast.platform.images:
     names: [pause, kube-proxy]
 """
@@ -89,20 +89,20 @@ def main() -> None:
         },
         supports_check_mode=True,
     )
-    payload, ask = module.params["payload"], []
+    payload, to_upload = module.params["payload"], []
     if payload is None:
-        module.fail_json(msg="this module is called by its action plugin only")
+        module.fail_json(msg="this module must be called through its action plugin")
     try:
         architecture = elf.of_machine(platform.machine())
         missing = images.lacking(images.wanted(payload["wanted"], architecture), images.found())
         images.insist(missing, architecture, pull=module.params["pull"])
-        ask = [image.sha256 for image in missing if image.sha256 and not image.url]
-        ask = [digest for digest in ask if digest not in payload["files"]]
-        if missing and not module.check_mode and not ask:
+        to_upload = [image.sha256 for image in missing if image.sha256 and not image.url]
+        to_upload = [digest for digest in to_upload if digest not in payload["files"]]
+        if missing and not module.check_mode and not to_upload:
             images.bring(missing, payload["files"])
     except (Failed, OSError) as error:
         module.fail_json(msg=str(error))
-    module.exit_json(changed=bool(missing), ask=ask, missing=[image.reference for image in missing])
+    module.exit_json(changed=bool(missing), ask=to_upload, missing=[image.reference for image in missing])
 
 
 if __name__ == "__main__":

@@ -7,101 +7,102 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: logs
-short_description: Read the logs of all hosts
+short_description: Search the logs of all hosts
 version_added: 0.1.0
 author:
   - Holdfast founders (@holdfast)
 description:
-  - Finds lines where the site keeps them, whichever member answers.
+  - Searches the site's log backend, using any member that responds.
 attributes:
   check_mode:
     support: full
-    description: It only reads.
+    description: The module is read-only.
   diff_mode:
     support: none
-    description: It changes nothing.
+    description: The module changes nothing.
 options:
   store:
-    description: Where the site keeps its lines.
+    description: The site's log backend.
     type: str
     choices: [elasticsearch, loki]
     default: elasticsearch
   members:
-    description: Names of the store's members, and the base URL of each one, such as V(https://10.77.1.11:9200).
+    description: Maps the names of the backend's members to their base URLs, such as V(https://10.77.1.11:9200).
     type: dict
     required: true
   ca:
-    description: File of the authorities that the members' certificates are checked against.
+    description: CA file for verifying the members' certificates.
     type: path
     required: true
   user:
-    description: Who reads, with O(store=elasticsearch).
+    description: User name, with O(store=elasticsearch).
     type: str
   password:
     description: Password of O(user).
     type: str
   certificate:
-    description: File of the certificate to show, with O(store=loki).
+    description: Client certificate file, with O(store=loki).
     type: path
   key:
-    description: File of its key.
+    description: Private key file for O(certificate).
     type: path
   tenant:
-    description: Whose lines they are, with O(store=loki); empty where Loki knows one tenant alone.
+    description: Tenant to query, with O(store=loki). Leave empty if Loki runs in single-tenant mode.
     type: str
     default: ''
   state:
     description:
-      - V(read) returns lines.
-      - V(verified) fails when one of O(hosts) has sent none for ten minutes, or none with O(text) if that is given.
+      - V(read) returns log records.
+      - V(verified) fails if one of O(hosts) has sent no record in the last ten minutes. If O(text) is set, only records
+        with that text count.
     type: str
     choices: [read, verified]
     default: read
   since:
-    description: Beginning, as a duration before now such as V(90m), or a time; UTC where it names no zone.
+    description: Start time, as a relative duration such as V(90m) or as a timestamp. The default time zone is UTC.
     type: str
     default: 1h
   last:
-    description: How many lines at most, the newest ones.
+    description: Maximum number of records. The latest are returned.
     type: int
     default: 200
   level:
-    description: V(trace), V(debug), V(info), V(warn), V(error) or V(fatal); worse ones come, too.
+    description: Minimum severity, one of V(trace), V(debug), V(info), V(warn), V(error) or V(fatal).
     type: str
     default: ''
   service:
-    description: Only lines of this service.
+    description: Return only records from this service.
     type: str
     default: ''
   host:
-    description: Only lines of this host.
+    description: Return only records from this host.
     type: str
     default: ''
   zone:
-    description: Only lines of this zone.
+    description: Return only records from this zone.
     type: str
     default: ''
   request:
-    description: Only lines of this request, by its id or that of its trace. Alone, it brings the request's spans, too.
+    description: Return only records with this request ID or trace ID. If it is the only filter, also return the spans.
     type: str
     default: ''
   text:
-    description: Only lines with these words, one after the other.
+    description: Return only records that contain this phrase.
     type: str
     default: ''
   hosts:
-    description: Hosts whose lines have to arrive.
+    description: Hosts whose logs must arrive.
     type: list
     elements: str
     default: []
   timeout:
-    description: Seconds to wait for the lines of O(hosts).
+    description: Seconds to wait for logs from O(hosts).
     type: int
     default: 0
 """
 
 EXAMPLES = r"""
-- name: Read what went wrong
+- name: Search the PostgreSQL logs for errors
   holdfast.platform.logs:
     members: {data-a1: "https://10.77.1.11:9200"}
     ca: /etc/holdfast/ca.crt
@@ -113,12 +114,12 @@ EXAMPLES = r"""
 
 RETURN = r"""
 lines:
-  description: The lines, the oldest first.
+  description: The formatted log records, oldest first.
   type: list
   elements: str
   returned: with O(state=read)
 silent:
-  description: Hosts of which no line has come for ten minutes.
+  description: Hosts that have sent no log record in the last ten minutes.
   type: list
   elements: str
   returned: with O(state=verified)
@@ -134,25 +135,25 @@ from ansible_collections.holdfast.platform.plugins.module_utils._host.run import
 from ansible_collections.holdfast.platform.plugins.module_utils._host.wait import until
 from ansible_collections.holdfast.platform.plugins.module_utils._logs import loki, reading
 
-#: Minutes in which each host has something to tell.
+#: Every host is expected to log at least once in this many minutes.
 MINUTES = 10
 
 
-def lines(given: Mapping[str, Any]) -> list[str]:
-    """Return the lines that are wanted. Raises Failed."""
-    if given["store"] == "loki":
-        return loki.lines(loki.Client(given), given)
-    return reading.lines(elasticsearch.client(given), given)
+def lines(params: Mapping[str, Any]) -> list[str]:
+    """Return the matching log records. Raises Failed."""
+    if params["store"] == "loki":
+        return loki.lines(loki.Client(params), params)
+    return reading.lines(elasticsearch.client(params), params)
 
 
-def missing(given: Mapping[str, Any]) -> list[str]:
-    """Name the hosts that send nothing. Raises Failed."""
-    # A caller leaves dead hosts out of `hosts`. Such members come last, because each costs a connection timeout.
-    members = sorted(given["members"].items(), key=lambda member: member[0] not in given["hosts"])
-    given = {**given, "members": dict(members)}
-    if given["store"] == "loki":
-        return loki.silent(loki.Client(given), given["hosts"], MINUTES, given["text"])
-    return reading.silent(elasticsearch.client(given), given["hosts"], MINUTES, given["text"])
+def missing(params: Mapping[str, Any]) -> list[str]:
+    """Return the hosts that send no logs. Raises Failed."""
+    # Callers omit dead hosts from `hosts`. Try such members last, because each costs a connection timeout.
+    members = sorted(params["members"].items(), key=lambda member: member[0] not in params["hosts"])
+    params = {**params, "members": dict(members)}
+    if params["store"] == "loki":
+        return loki.silent(loki.Client(params), params["hosts"], MINUTES, params["text"])
+    return reading.silent(elasticsearch.client(params), params["hosts"], MINUTES, params["text"])
 
 
 def main() -> None:
@@ -177,18 +178,18 @@ def main() -> None:
         required_if=[("store", "elasticsearch", ["user", "password"]), ("store", "loki", ["certificate", "key"])],
         supports_check_mode=True,
     )
-    given = module.params
-    if not 0 < given["last"] <= reading.MOST:
-        module.fail_json(msg=f"last: {given['last']} is not between 1 and {reading.MOST}")
+    params = module.params
+    if not 0 < params["last"] <= reading.MOST:
+        module.fail_json(msg=f"last: {params['last']} is not between 1 and {reading.MOST}")
     try:
-        if given["state"] == "read":
-            module.exit_json(changed=False, lines=lines(given))
-        silent = until(lambda: missing(given), given["timeout"], pause=1)
+        if params["state"] == "read":
+            module.exit_json(changed=False, lines=lines(params))
+        silent = until(lambda: missing(params), params["timeout"], pause=1)
     except Failed as error:
         module.fail_json(msg=f"logs: {error}")
     if silent:
-        wanted = f" with the text {given['text']!r}" if given["text"] else ""
-        message = f"logs: nothing has come for {MINUTES} minutes from {', '.join(silent)}{wanted}"
+        text_filter = f" with the text {params['text']!r}" if params["text"] else ""
+        message = f"logs: no records received in the last {MINUTES} minutes from {', '.join(silent)}{text_filter}"
         module.fail_json(msg=message, silent=silent)
     module.exit_json(changed=False, silent=[])
 

@@ -12,7 +12,7 @@ version_added: 0.1.0
 author:
   - Holdfast founders (@holdfast)
 description:
-  - An index template only affects new indices. This sets the replica count of the open daily indices that exist.
+  - An index template only affects new indices. This module sets the replica count of existing open daily indices.
   - Warns if the configured retention needs more shards than the cluster allows while one zone is down.
 extends_documentation_fragment:
   - holdfast.platform.elasticsearch
@@ -39,7 +39,7 @@ options:
 """
 
 EXAMPLES = r"""
-- name: Give every log index one replica
+- name: Set one replica for every log index
   holdfast.platform.logs_indices:
     members: {data-a1: "https://10.77.1.11:9200"}
     ca: /etc/holdfast/ca.crt
@@ -74,12 +74,12 @@ def main() -> None:
         },
         supports_check_mode=True,
     )
-    given = module.params
-    client, replicas = elasticsearch.client(given), given["replicas"]
+    params = module.params
+    client, replicas = elasticsearch.client(params), params["replicas"]
     try:
         timeout = 0 if module.check_mode else elasticsearch.PATIENCE
         indices = keeping.parse(elasticsearch.read(client, keeping.LIST, timeout))
-        warning = shards.shortage(client, indices, shards.needed(given["keep"], replicas), given["zones"])
+        warning = shards.shortage(client, indices, shards.needed(params["keep"], replicas), params["zones"])
         if warning:
             module.warn(warning)
         names = [index.name for index in indices if index.is_open and index.replicas != replicas]

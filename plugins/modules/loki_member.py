@@ -7,17 +7,17 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: loki_member
-short_description: Check Loki's ring, or take a member out of it
+short_description: Check the Loki ring, or remove a member from it
 version_added: 0.1.0
 author:
   - Holdfast founders (@holdfast)
 description:
-  - A running member flushes its logs to the storage and leaves the ring. This is refused unless all others are active.
-  - A dead member is forgotten, once the ring reports it as unhealthy.
+  - A running member flushes its logs to storage and leaves the ring. This is refused unless all others are active.
+  - A dead member is forgotten once the ring reports it as unhealthy.
 attributes:
   check_mode:
     support: full
-    description: Reads the ring, and refuses what a real run would refuse at the start.
+    description: Reads the ring and runs the same preflight checks as a real run.
   diff_mode:
     support: none
     description: There is no diff.
@@ -25,31 +25,31 @@ options:
   state:
     description:
       - V(verified) fails if an entry of the ring is not active.
-      - V(absent) takes O(name) out of the ring.
+      - V(absent) removes O(name) from the ring.
     type: str
     choices: [verified, absent]
     required: true
   name:
-    description: The member to remove. A dead one need not be among O(members).
+    description: The member to remove. A dead member does not have to be listed in O(members).
     type: str
   members:
-    description: Names of the members, and the base URL of each, such as V(https://10.77.1.11:3100).
+    description: Maps member names to base URLs, such as V(https://10.77.1.11:3100).
     type: dict
     required: true
   ca:
-    description: File of the CA certificates that the members are verified with.
+    description: CA file for verifying the members' certificates.
     type: path
     required: true
   certificate:
-    description: File of the client certificate.
+    description: Client certificate file.
     type: path
     required: true
   key:
-    description: File of the client certificate's key.
+    description: Private key file for O(certificate).
     type: path
     required: true
   timeout:
-    description: Seconds that a running member may take to flush its logs.
+    description: Seconds to wait for a running member to flush its logs.
     type: int
     default: 600
 """
@@ -94,12 +94,12 @@ def main() -> None:
         required_if=[("state", "absent", ["name"])],
         supports_check_mode=True,
     )
-    given = module.params
+    params = module.params
     try:
-        ring = Ring(given)
-        if given["state"] == "absent":
-            changed = ring.remove(given["timeout"], check=module.check_mode)
-            module.exit_json(changed=changed, members=sorted(set(ring.states()) - {given["name"]}))
+        ring = Ring(params)
+        if params["state"] == "absent":
+            changed = ring.remove(params["timeout"], check=module.check_mode)
+            module.exit_json(changed=changed, members=sorted(set(ring.states()) - {params["name"]}))
         problems = until(ring.problems, 10, pause=1)  # gossip takes a moment after a restart
     except Failed as error:
         module.fail_json(msg=f"loki: {error}")

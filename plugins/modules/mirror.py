@@ -10,55 +10,55 @@ short_description: Fill a directory with the artifacts that hosts install
 version_added: 0.1.0
 author: [Holdfast founders (@holdfast)]
 description:
-  - Fetches artifacts from their vendors' releases, or builds them from the Go module proxy, and assembles container
-    images of what was built. What the directory has already is left as it is.
-  - Runs once for a play, on the controller, and connects to no host.
-  - Safe beside another run, and after one that was killed.
+  - Downloads artifacts from upstream releases, or builds them from the Go module proxy and assembles container images
+    from the binaries. Artifacts that are already in the directory are left unchanged.
+  - Runs once per play on the controller, and does not connect to any host.
+  - Safe to run concurrently, and after a run that was killed.
 attributes:
   check_mode:
-    description: Lists instead of filling, and says whether anything is missing.
+    description: Lists the artifacts without downloading or building, and reports whether any are missing.
     support: full
   diff_mode:
-    description: There is no difference that could be shown.
+    description: There is no diff.
     support: none
 options:
   state:
     description:
-      - V(filled) makes what is missing.
-      - V(listed) only tells where everything comes from.
+      - V(filled) downloads or builds the missing artifacts.
+      - V(listed) only lists the source of each artifact.
     type: str
     choices: [filled, listed]
     default: filled
   source:
     description:
-      - V(release) takes programs from their vendors' releases. Hosts pull images from their registries, then.
-      - V(build) builds all of it. Needs Go on the controller, and for some images Debian.
+      - V(release) downloads binaries from upstream releases. Hosts then pull images from their registries.
+      - V(build) builds binaries and images. Requires Go on the controller, and some images require a Debian controller.
     type: str
     choices: [release, build]
     default: release
   names:
-    description: Artifacts of the lock file. Empty means all.
+    description: Names of artifacts in the lock file. An empty list selects all.
     type: list
     elements: str
     default: []
   architecture:
-    description: For which hosts. The default is the controller's own.
+    description: Architecture of the target hosts. Defaults to the controller's architecture.
     type: str
     choices: [amd64, arm64]
   directory:
     description:
-      - The mirror. The default is C(HOLDFAST_MIRROR) of the environment, else C(/var/cache/holdfast/mirror) for root
-        and C(~/.cache/holdfast/mirror) for others.
+      - Mirror directory. Defaults to the environment variable C(HOLDFAST_MIRROR), or else to
+        C(/var/cache/holdfast/mirror) for root and C(~/.cache/holdfast/mirror) for other users.
     type: path
   lock:
-    description: Another lock file than the collection's.
+    description: Lock file to use instead of the collection's.
     type: path
 seealso:
   - module: holdfast.platform.artifact
 """
 
 EXAMPLES = r"""
-- name: Build what Kubernetes needs, where only package proxies can be reached
+- name: Build the Kubernetes artifacts using only package proxies
   holdfast.platform.mirror:
     source: build
     names: [kubernetes, etcd, containerd]
@@ -66,7 +66,7 @@ EXAMPLES = r"""
 
 RETURN = r"""
 directory:
-  description: The mirror.
+  description: The mirror directory.
   type: str
   returned: always
 made:
@@ -75,12 +75,12 @@ made:
   elements: str
   returned: always
 downloads:
-  description: What a site downloads. C(artifact), C(version), C(url) and C(sum) of each.
+  description: The site's downloads, each with C(artifact), C(version), C(url) and C(sum).
   type: list
   elements: dict
   returned: always
 table:
-  description: The same, to be read.
+  description: RV(downloads) formatted as a table.
   type: list
   elements: str
   returned: always

@@ -7,28 +7,28 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: rollout
-short_description: One host's steps in a rolling reboot, a rolling restart or a switchover
+short_description: Run one host's steps of a rolling reboot, a rolling restart or a switchover
 version_added: 0.2.0
 author:
   - Holdfast founders (@holdfast)
 description:
-  - V(enqueue) notes in the host's journal that its turn is to come, and V(finish) removes the note.
-  - V(check) waits until every cluster could spare its member on this host. It takes no lock.
-  - V(reboot) takes the locks of all clusters of the host, asks their guards, moves the leaders away, reboots the host
-    and waits until it has booted.
-  - V(restart) restarts the units of one service under its guard. V(switchover) moves its leader.
-  - V(recover) waits until all members serve and are in sync again.
-  - V(abort) undoes what was prepared for a reboot. It is delegated to another member.
+  - V(enqueue) records the pending operation in the host's journal, and V(finish) removes the entry.
+  - V(check) waits until every cluster can tolerate losing its member on this host. It takes no lock.
+  - V(reboot) acquires the locks of all the host's clusters, checks their guards, switches leaders over to other hosts,
+    reboots the host and waits until it has booted.
+  - V(restart) restarts the units of one service under its guard. V(switchover) changes the service's leader.
+  - V(recover) waits until all members are up and in sync again.
+  - V(abort) reverts the preparations for a reboot. It is delegated to another member.
 attributes:
   check_mode:
     support: none
     description: The playbooks stop after the plan in check mode.
   diff_mode:
     support: none
-    description: It has no diff.
+    description: There is no diff.
 options:
   step:
-    description: What to do.
+    description: The step to run.
     type: str
     choices: [enqueue, check, reboot, restart, switchover, recover, abort, finish]
     required: true
@@ -37,12 +37,12 @@ options:
     type: str
     default: ""
   services:
-    description: The services concerned. By default all of the host.
+    description: The services to act on. Defaults to all services on the host.
     type: list
     elements: str
     default: []
   entry:
-    description: What V(enqueue) notes, from the plan.
+    description: The journal entry that V(enqueue) writes, from the plan.
     type: dict
     default: {}
   peers:
@@ -54,16 +54,16 @@ options:
     type: dict
     default: {}
   healthy:
-    description: The services that had no problem before, and may have none afterwards. The others only have to serve.
+    description: The services that were healthy before and must be healthy afterwards. The others only have to be up.
     type: list
     elements: str
     default: []
   target:
-    description: The new leader of a V(switchover). By default the best candidate.
+    description: The new leader for a V(switchover). Defaults to the best candidate.
     type: str
     default: ""
   timeout:
-    description: Seconds for each wait.
+    description: Timeout for each wait, in seconds.
     type: int
     default: 600
 """

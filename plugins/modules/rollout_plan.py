@@ -13,18 +13,18 @@ author:
   - Holdfast founders (@holdfast)
 description:
   - Runs on the controller. Selects and orders the hosts, resumes an interrupted operation on the same hosts, and fails
-    if a selected host is unreachable or a service could not spare its member.
-  - The hosts and the text also go to the file that the variable C(site_result_file) names.
+    if a selected host is unreachable or a service cannot tolerate losing its member.
+  - Also writes the hosts and the plan text to the file set in the variable C(site_result_file).
 attributes:
   check_mode:
     support: full
-    description: It only reads.
+    description: The module is read-only.
   diff_mode:
     support: none
-    description: It has no diff.
+    description: There is no diff.
 options:
   operation:
-    description: What to plan.
+    description: The operation to plan.
     type: str
     choices: [reboot, restart, switchover]
     required: true
@@ -33,7 +33,7 @@ options:
     type: dict
     required: true
   service:
-    description: The one service of a restart or a switchover.
+    description: The service to restart or switch over. Exactly one is required for these operations.
     type: list
     elements: str
     default: []
@@ -48,7 +48,7 @@ options:
     elements: str
     default: []
   needed:
-    description: Reboot only those of the selected hosts that need it.
+    description: Reboot only the selected hosts that require a reboot.
     type: bool
     default: false
   all:
@@ -56,7 +56,7 @@ options:
     type: bool
     default: false
   target:
-    description: The new leader of a switchover. By default the best candidate.
+    description: The new leader for a switchover. Defaults to the best candidate.
     type: str
     default: ""
 """
@@ -72,7 +72,7 @@ EXAMPLES = r"""
 
 RETURN = r"""
 plan:
-  description: The plan. Its C(hosts) are in the order of their turns.
+  description: The plan. Its C(hosts) are in execution order.
   type: dict
   returned: success
 lines:

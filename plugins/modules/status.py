@@ -14,31 +14,31 @@ author:
 description:
   - With O(operation=collect) a host reports on its own members, backups and certificates. It queries no other host. A
     host that does not respond is reported as such, and does not fail the task.
-  - With O(operation=report) the controller adds the reports up. The result also goes to the file that the variable
-    C(site_result_file) names.
-  - With O(operation=triage) the controller names the services whose verification would wait for unreachable hosts.
+  - With O(operation=report) the controller aggregates the reports. It also writes the result to the file set in the
+    variable C(site_result_file).
+  - With O(operation=triage) the controller lists the services whose verification would wait for unreachable hosts.
 attributes:
   check_mode:
     support: full
-    description: It only reads.
+    description: The module is read-only.
   diff_mode:
     support: none
-    description: It has no diff.
+    description: There is no diff.
 options:
   operation:
-    description: What to do.
+    description: The operation to run.
     type: str
     choices: [collect, triage, report]
     default: collect
   services:
-    description: Only these services. By default all, or those that C(--tags) names.
+    description: Limit the status to these services. Defaults to the services selected with C(--tags), or to all.
     type: list
     elements: str
     default: []
   timeout:
     description:
-      - Seconds until a host counts as unreachable. One whose SSH port accepts connections gets 30 more. Each member
-        has to respond within the timeout, too.
+      - Seconds until a host is considered unreachable. A host whose SSH port accepts connections gets 30 more seconds.
+        Each member must also respond within the timeout.
     type: int
     default: 5
   survey:
@@ -46,7 +46,7 @@ options:
     type: dict
     default: {}
   width:
-    description: Columns of the text.
+    description: Width of the text output, in columns.
     type: int
     default: 80
   failures:
@@ -87,7 +87,7 @@ lines:
   elements: str
   returned: with O(operation=report)
 skipped_services:
-  description: The services that are not to be verified.
+  description: The services to skip during verification.
   type: list
   elements: str
   returned: with O(operation=triage)
@@ -107,16 +107,16 @@ def main() -> None:
         argument_spec={"members": members.OPTION, "timeout": {"type": "int", "default": 5}},
         supports_check_mode=True,
     )
-    given = module.params
+    params = module.params
     try:
-        reports = members.check(given["members"], given["timeout"])
+        reports = members.check(params["members"], params["timeout"])
     except Failed as error:
         module.fail_json(msg=str(error))
     module.exit_json(
         changed=False,
         members={service: asdict(report) for service, report in reports.items()},
         backups=host.backups(),
-        certificates=host.certificates(given["members"]),
+        certificates=host.certificates(params["members"]),
         reboot=host.reboot_reason(),
         journal=journal.read(),
     )

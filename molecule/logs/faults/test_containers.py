@@ -1,8 +1,10 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What containers print is found by container, pod and namespace. The site has no nodes, so the files are written here
-as containerd writes them."""
+"""Container logs are searchable by container, pod and namespace.
+
+The site has no Kubernetes nodes, so the test writes the files in containerd's format.
+"""
 
 from __future__ import annotations
 
@@ -32,20 +34,20 @@ def test_what_containers_print_goes_by_their_names(logs: Logs) -> None:
     host, mark = logs.hosts[0], secrets.token_hex(6)
     site = (ROOT / "playbooks/site.yml", "--tags", "collector", "--limit", host)
     good(logs.lab.play(*site, "-e", json.dumps({"__collector_sources": FOUND})))
-    place = f"{PODS}/office_web-7d9f_{mark}/shop"
+    directory = f"{PODS}/office_web-7d9f_{mark}/shop"
     now = datetime.now(UTC).strftime("%Y-%m-%dT%H:%M:%S.%f123Z")
-    said = json.dumps({"msg": f"mark {mark} json", "level": "error", "token": "abc"})
-    lines = f"{now} stdout F mark {mark} text\n{now} stderr F {said}\n"
-    did = json.dumps({"kind": "Event", "level": "Metadata", "verb": "delete", "user": {"username": mark}})
+    json_line = json.dumps({"msg": f"mark {mark} json", "level": "error", "token": "abc"})
+    lines = f"{now} stdout F mark {mark} text\n{now} stderr F {json_line}\n"
+    audit_event = json.dumps({"kind": "Event", "level": "Metadata", "verb": "delete", "user": {"username": mark}})
     try:
-        logs.lab.run(host, f"mkdir -p {AUDIT}; cat >> {AUDIT}/audit.log", f"{did}\n")
-        logs.lab.run(host, f"mkdir -p {place}; cat >> {place}/0.log", lines)
-        wanted = {"host": host, "service": "shop", "pod": "web-7d9f", "namespace": "office"}
-        text, written = logs.line(f"mark {mark} text"), logs.line(f"mark {mark} json")
-        assert wanted.items() <= text.items()
-        assert {**wanted, "level": "error", "token": "***"}.items() <= written.items()
+        logs.lab.run(host, f"mkdir -p {AUDIT}; cat >> {AUDIT}/audit.log", f"{audit_event}\n")
+        logs.lab.run(host, f"mkdir -p {directory}; cat >> {directory}/0.log", lines)
+        expected = {"host": host, "service": "shop", "pod": "web-7d9f", "namespace": "office"}
+        text, structured = logs.line(f"mark {mark} text"), logs.line(f"mark {mark} json")
+        assert expected.items() <= text.items()
+        assert {**expected, "level": "error", "token": "***"}.items() <= structured.items()
         assert text["@timestamp"] == now
-        audited = eventually(lambda: logs.audited(mark), 20, "the audit says who did it")
+        audited = eventually(lambda: logs.audited(mark), 20, "the audit log has the user's event")
         assert audited == [{"host": host, "service": "kubernetes", "verb": "delete", "tier": "audit"}]
     finally:
         logs.lab.run(host, f"rm -rf {AUDIT} {PODS}/office_web-7d9f_{mark}")

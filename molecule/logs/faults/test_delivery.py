@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Logs still arrive after a CA rotation, and `verify` names a host whose logs do not."""
+"""Logs still arrive after a CA rotation, and `verify` reports a host whose logs do not."""
 
 from __future__ import annotations
 
@@ -28,7 +28,7 @@ PID = "systemctl show --property=MainPID --value holdfast-collector"
 
 @contextmanager
 def disconnected(logs: Logs, host: str) -> Iterator[None]:
-    """The host's collector loses its connections, and cannot open new ones."""
+    """Reset the connections of the host's collector, and block new ones."""
     logs.lab.run(host, "nft -f -", RESET)
     try:
         logs.say(host, "a line that makes the collector use its connection")
@@ -45,16 +45,16 @@ def test_verify_names_the_host_whose_delivery_has_stalled(logs: Logs) -> None:
     try:
         assert logs.lab.run(other, "systemctl is-failed test-unrelated").strip() == "failed"
         with disconnected(logs, stalled):
-            done = logs.run("verify", "--tags", "collector", collector_verify_timeout="15s")
+            result = logs.run("verify", "--tags", "collector", collector_verify_timeout="15s")
     finally:
         logs.lab.run(other, "systemctl reset-failed test-unrelated", check=False)
-    assert done.returncode
-    assert "log delivery has stalled" in done.stdout
-    assert f"collector: verification failed on {stalled}\n" in done.stdout
+    assert result.returncode
+    assert "log delivery has stalled" in result.stdout
+    assert f"collector: verification failed on {stalled}\n" in result.stdout
     # The status table also lists the healthy hosts.
-    failures = done.stdout.partition("== Summary")[0] + done.stdout.partition("== Failures")[2]
-    assert [host for host in logs.hosts if host in failures] == [stalled], done.stdout
-    assert "test-unrelated" not in done.stdout
+    failures = result.stdout.partition("== Summary")[0] + result.stdout.partition("== Failures")[2]
+    assert [host for host in logs.hosts if host in failures] == [stalled], result.stdout
+    assert "test-unrelated" not in result.stdout
 
 
 def test_logs_arrive_after_a_ca_rotation(logs: Logs) -> None:

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Every declared log file is either collected or named by `verify`."""
+"""Every declared log file is either collected or reported by `verify`."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ import secrets
 from molecule.logs.conftest import Logs
 from tests.runs import good
 
-#: Directories by the service name that their logs get.
+#: Log directories by service name.
 DIRECTORIES = {
     "plain": "/var/log/plain",
     "similar": "/var/logs/similar",
@@ -39,12 +39,12 @@ def test_files_are_collected_or_reported(logs: Logs) -> None:
             logs.lab.run(host, f"echo mark {mark} {name} > {DIRECTORIES[name]}/app.log")
         for name in ("plain", "similar", "later", "replaced"):
             assert logs.line(f"mark {mark} {name}", 100)["service"] == name
-        done = logs.run("verify", *only, collector_files=files)
-        said = " ".join((done.stdout + done.stderr).split())
-        assert done.returncode
-        assert [name for name, place in DIRECTORIES.items() if f"cannot see {place}" in said] == ["linked"], said
-        assert "a symbolic link leads to /srv/disk2/linked" in said
-        assert "/srv/missing does not exist" in said
+        result = logs.run("verify", *only, collector_files=files)
+        output = " ".join((result.stdout + result.stderr).split())
+        assert result.returncode
+        assert [name for name, path in DIRECTORIES.items() if f"cannot see {path}" in output] == ["linked"], output
+        assert "a symbolic link leads to /srv/disk2/linked" in output
+        assert "/srv/missing does not exist" in output
         assert logs.found(f"mark {mark} linked") == []
     finally:
         logs.lab.run(host, CLEAN)

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Each line arrives once: while the store is away, when the collector dies, when a password changes. Old ones go."""
+"""Exactly-once log delivery during a backend outage, collector crashes and a password rotation, and log retention."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ from tests.runs import good
 from tests.waiting import eventually
 
 RATE = 500
-#: Writes numbered lines as JSON into the journal, so many a second.
+#: Writes numbered JSON records to the journal at a fixed rate per second.
 SPEAK = """
 import json, socket, sys, time
 mark, rate, seconds = sys.argv[1], int(sys.argv[2]), int(sys.argv[3])
@@ -34,20 +34,22 @@ for number in range(rate * seconds):
 
 @contextmanager
 def speaking(logs: Logs, host: str, seconds: int) -> Iterator[None]:
-    """A program writes all the while. Afterwards each of its lines is there, and once."""
+    """Generate logs during the context, then check that each record was delivered exactly once."""
     mark = secrets.token_hex(6)
     logs.lab.run(host, "cat > /run/speak.py", SPEAK)
     unit = f"test-speak-{mark}"
     logs.lab.run(host, f"systemd-run -q --unit={unit} python3 /run/speak.py {mark} {RATE} {seconds}")
     yield
     running = f"systemctl is-active {unit}; true"
-    eventually(lambda: "active" not in logs.lab.run(host, running).split(), seconds + 60, "all is said")
-    wanted = RATE * seconds
-    eventually(lambda: logs.told(f"mark {mark}")[0] >= wanted, 240, f"all {wanted} lines are there", pause=3)
-    time.sleep(5)  # what would come twice
-    total, kinds = logs.told(f"mark {mark}")
-    assert total == wanted
-    assert abs(kinds - wanted) <= wanted * 0.01  # an estimate
+    eventually(
+        lambda: "active" not in logs.lab.run(host, running).split(), seconds + 60, "the log generator has exited"
+    )
+    expected = RATE * seconds
+    eventually(lambda: logs.told(f"mark {mark}")[0] >= expected, 240, f"all {expected} records have arrived", pause=3)
+    time.sleep(5)  # allow duplicates to arrive
+    total, distinct = logs.told(f"mark {mark}")
+    assert total == expected
+    assert abs(distinct - expected) <= expected * 0.01  # the cardinality is approximate
 
 
 @pytest.mark.full
@@ -59,7 +61,7 @@ def test_no_line_is_lost_or_doubled_while_the_store_is_away(logs: Logs) -> None:
         time.sleep(15)
         for host in logs.members:
             logs.lab.run(host, "systemctl start elasticsearch", timeout=300)
-    eventually(lambda: not logs.trouble(), 240, "the cluster is whole")
+    eventually(lambda: not logs.trouble(), 240, "the cluster is healthy")
 
 
 @pytest.mark.full
@@ -90,19 +92,19 @@ def test_days_go_when_they_are_older_than_they_are_kept(logs: Logs) -> None:
     names = {f"holdfast-logs-{tier}-2020.01.01" for tier in ("short", "long", "audit")}
     for name in names:
         logs.api(logs.members[0], f"/{name}", "PUT", {})
-    today = {one["index"] for one in logs.api(logs.members[0], "/_cat/indices/holdfast-logs-*?format=json")} - names
+    today = {row["index"] for row in logs.api(logs.members[0], "/_cat/indices/holdfast-logs-*?format=json")} - names
     assert today
     logs.lab.run(logs.members[0], "systemctl start holdfast-logs")
-    left = {one["index"] for one in logs.api(logs.members[0], "/_cat/indices/holdfast-logs-*?format=json")}
-    assert left == today
+    remaining = {row["index"] for row in logs.api(logs.members[0], "/_cat/indices/holdfast-logs-*?format=json")}
+    assert remaining == today
 
 
 @pytest.mark.full
 def test_a_link_in_the_place_of_a_file_shows_nobody_anything(logs: Logs) -> None:
     host, mark = logs.members[0], secrets.token_hex(6)
-    place = "/var/log/elasticsearch/test_server.json"
+    link = "/var/log/elasticsearch/test_server.json"
     logs.lab.run(
-        host, f"echo 'mark {mark}' > /etc/test-secret; chmod 600 /etc/test-secret; ln -s /etc/test-secret {place}"
+        host, f"echo 'mark {mark}' > /etc/test-secret; chmod 600 /etc/test-secret; ln -s /etc/test-secret {link}"
     )
     try:
         logs.say(host, f"after {mark}")
@@ -110,4 +112,4 @@ def test_a_link_in_the_place_of_a_file_shows_nobody_anything(logs: Logs) -> None
         time.sleep(5)
         assert logs.found(f"mark {mark}") == []
     finally:
-        logs.lab.run(host, f"rm -f {place} /etc/test-secret")
+        logs.lab.run(host, f"rm -f {link} /etc/test-secret")

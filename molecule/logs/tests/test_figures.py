@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What a program counts with a library of OpenTelemetry is in Prometheus."""
+"""Metrics that an application records with an OpenTelemetry SDK reach Prometheus."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ from tests.integration.conftest import RunningLab
 from tests.metrics import asked
 from tests.waiting import eventually
 
-#: Sends what it reads, as a library does.
+#: Sends its standard input over OTLP, as an SDK would.
 SEND = """python3 -c 'if True:
     import sys, urllib.request
     asked = ("http://127.0.0.1:4318/v1/metrics", sys.stdin.buffer.read(), {"Content-Type": "application/json"})
@@ -27,15 +27,15 @@ SEND = """python3 -c 'if True:
 def test_what_a_program_counts_is_there(lab: RunningLab) -> None:
     hosts, servers = lab.group("collector"), lab.group("prometheus")
     if not (hosts and servers):
-        pytest.skip("this site has no Prometheus, or keeps no logs")
+        pytest.skip("this site has no Prometheus or no log backend")
     name, now = f"orders_{secrets.token_hex(4)}", str(time.time_ns())
     point = {"asInt": "7", "startTimeUnixNano": now, "timeUnixNano": now}
-    counted = {"name": name, "sum": {"isMonotonic": True, "aggregationTemporality": 2, "dataPoints": [point]}}
+    metric = {"name": name, "sum": {"isMonotonic": True, "aggregationTemporality": 2, "dataPoints": [point]}}
     shop = {"attributes": [{"key": "service.name", "value": {"stringValue": "shop"}}]}
-    body = {"resourceMetrics": [{"resource": shop, "scopeMetrics": [{"metrics": [counted]}]}]}
+    body = {"resourceMetrics": [{"resource": shop, "scopeMetrics": [{"metrics": [metric]}]}]}
     lab.run(hosts[0], SEND, json.dumps(body))
     for server in servers:
         query = f'{name}_total{{exported_job="shop"}}'
-        eventually(partial(asked, lab, query, server), 40, f"{server} has it", pause=2)
-        [found] = asked(lab, query, server)
-        assert (found["metric"]["host"], found["value"][1]) == (hosts[0], "7")
+        eventually(partial(asked, lab, query, server), 40, f"{server} has scraped the metric", pause=2)
+        [series] = asked(lab, query, server)
+        assert (series["metric"]["host"], series["value"][1]) == (hosts[0], "7")

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A line of any host is found within seconds, with where it comes from, and without its passwords."""
+"""Logs from every host are searchable within seconds, labeled with their source, and have passwords masked."""
 
 from __future__ import annotations
 
@@ -24,10 +24,10 @@ def test_a_line_of_each_host_is_found_with_host_zone_service_and_level(logs: Log
 
 def test_what_services_write_goes_by_their_names(logs: Logs) -> None:
     names = {"size": 0, "aggs": {"names": {"terms": {"field": "service", "size": 1000}}}}
-    said = logs.api(logs.members[0], "/holdfast-logs-*/_search", "POST", names)
-    heard = {one["key"] for one in said["aggregations"]["names"]["buckets"]}
-    assert {"elasticsearch", "etcd", "collector"} <= heard
-    assert not heard & {"patroni", "pgbouncer", "redis-server", "rabbitmq-server", "ES_ECS"}
+    response = logs.api(logs.members[0], "/holdfast-logs-*/_search", "POST", names)
+    services = {bucket["key"] for bucket in response["aggregations"]["names"]["buckets"]}
+    assert {"elasticsearch", "etcd", "collector"} <= services
+    assert not services & {"patroni", "pgbouncer", "redis-server", "rabbitmq-server", "ES_ECS"}
 
 
 def test_passwords_stay_on_their_host(logs: Logs) -> None:
@@ -41,8 +41,8 @@ def test_a_terminal_reads_them(logs: Logs) -> None:
     host, mark = logs.hosts[-1], secrets.token_hex(6)
     logs.say(host, f"mark {mark}", "-p", "user.warning", "-t", "shop")
     logs.line(f"mark {mark}")
-    said = good(logs.lab.make("logs", f"TEXT=mark {mark}", "SERVICE=shop", "LEVEL=warn", f"HOST={host}"))
-    assert f"{host} shop warn  mark {mark}" in said
+    output = good(logs.lab.make("logs", f"TEXT=mark {mark}", "SERVICE=shop", "LEVEL=warn", f"HOST={host}"))
+    assert f"{host} shop warn  mark {mark}" in output
     assert "no line" in good(logs.lab.make("logs", f"TEXT=mark {mark}", "LEVEL=error"))
 
 

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""One id leads from the proxy's log to that of the program behind it, and to the trace."""
+"""One request ID correlates the proxy's log, the upstream application's log and the trace."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ from molecule.nginx.conftest import Edge
 from tests.runs import good
 from tests.waiting import eventually
 
-#: A program as its team would write it: it logs the id that it is given, and sends a span by OTLP.
+#: A typical application: it logs the request ID that it receives, and sends a span over OTLP.
 SHOP = """
 import http.server, json, secrets, time, urllib.request
 
@@ -48,13 +48,13 @@ http.server.HTTPServer(("127.0.0.1", 8080), Shop).serve_forever()
 
 @pytest.fixture(scope="module")
 def shop(logs: Logs, edge: Edge) -> Iterator[str]:
-    """The host on which the program runs."""
+    """Start the application, and yield its host."""
     if not logs.lab.group("jaeger"):
-        pytest.skip("this site shows no traces")
+        pytest.skip("this site has no Jaeger")
     [host] = edge.hosts
     logs.lab.run(host, "cat > /run/shop.py", SHOP)
     logs.lab.run(host, "systemd-run -q --unit=shop python3 /run/shop.py")
-    eventually(lambda: edge.get(host, "shop", "/").status == 200, 20, "it answers")
+    eventually(lambda: edge.get(host, "shop", "/").status == 200, 20, "the application responds")
     yield host
     logs.lab.run(host, "systemctl stop shop; rm -f /run/shop.py", check=False)
 
@@ -66,11 +66,15 @@ def test_a_request_is_followed_from_the_proxy_to_its_trace(
     request = edge.get(shop, "shop", path).body
     assert len(request) == 32
 
-    def seen() -> list[str]:
+    def request_lines() -> list[str]:
         lines = good(logs.lab.make("logs", f"REQUEST={request}")).splitlines()
         return lines if sum(request in line or "GET /" in line for line in lines) >= 3 else []
 
-    lines = [line for line in eventually(seen, 40, "all three are there", pause=2) if f"{shop} " in line]
+    lines = [
+        line
+        for line in eventually(request_lines, 40, "both records and the span arrive", pause=2)
+        if f"{shop} " in line
+    ]
     assert any(f"{shop} nginx" in line and f"path={path}" in line for line in lines)
     assert any(f"{shop} shop {level}" in line and f"served {path}" in line for line in lines)
     assert any(f"{shop} shop {level}" in line and f"GET {path} took" in line for line in lines)
@@ -82,15 +86,15 @@ def test_jaeger_shows_the_trace_to_the_proxy_alone(logs: Logs, edge: Edge, shop:
     def jaeger(path: str) -> Any:
         return json.loads(edge.get(shop, "traces", f"/api/{path}").body).get("data")
 
-    def searched() -> set[str]:
-        return {one["traceID"] for one in jaeger("traces?service=shop&limit=5&lookback=1h") or ()}
+    def trace_ids() -> set[str]:
+        return {item["traceID"] for item in jaeger("traces?service=shop&limit=5&lookback=1h") or ()}
 
-    # A primary and its replica refresh independently, so one answer says nothing about the next.
-    [found] = eventually(lambda: jaeger(f"traces/{request}"), 40, "Jaeger has the trace")
-    [span] = found["spans"]
+    # A primary and its replica refresh independently, so consecutive responses may differ.
+    [trace] = eventually(lambda: jaeger(f"traces/{request}"), 40, "Jaeger has the trace")
+    [span] = trace["spans"]
     assert (span["operationName"], span["traceID"]) == ("GET /orders", request)
     eventually(lambda: "shop" in (jaeger("services") or ()), 10, "Jaeger lists the service")
-    eventually(lambda: request in searched(), 10, "a search finds the trace")
+    eventually(lambda: request in trace_ids(), 10, "a search finds the trace")
     address = logs.lab.run(shop, "ss -Hltn sport = :16686").split()[3]
-    ask = f"(echo 'GET / HTTP/1.0'; echo; sleep 1) | openssl s_client -quiet -connect {address} 2>&1"
-    assert "certificate required" in logs.lab.run(shop, ask, check=False)
+    command = f"(echo 'GET / HTTP/1.0'; echo; sleep 1) | openssl s_client -quiet -connect {address} 2>&1"
+    assert "certificate required" in logs.lab.run(shop, command, check=False)

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""No line is lost, and none is there twice, while members die or all are away."""
+"""No log record is lost or duplicated while some or all members are down."""
 
 from __future__ import annotations
 
@@ -13,15 +13,15 @@ import pytest
 from molecule.loki.conftest import Lines
 from tests.waiting import eventually
 
-#: Numbered lines, a hundred a second.
+#: Logs 100 numbered records per second.
 SPEAK = 'for n in $(seq {count}); do echo "mark {mark} $n"; sleep 0.01; done | logger'
 
 
-def speaking(said: Lines, mark: str, count: int) -> None:
-    """Let a program write on a host that has no member."""
+def speaking(loki: Lines, mark: str, count: int) -> None:
+    """Start generating logs on a host that is not a Loki member."""
     command = SPEAK.format(count=count, mark=mark)
-    host = next(host for host in said.hosts if host not in said.members)
-    said.lab.run(host, f"systemd-run -q --collect --unit=shop bash -c '{command}'")
+    host = next(host for host in loki.hosts if host not in loki.members)
+    loki.lab.run(host, f"systemd-run -q --collect --unit=shop bash -c '{command}'")
 
 
 @pytest.mark.parametrize("away", [1, 3])
@@ -33,9 +33,9 @@ def test_lines_outlive_members(said: Lines, away: int) -> None:
         said.lab.run(member, "systemctl kill -s KILL loki; systemctl stop loki", timeout=120)
     time.sleep(15)
     if away < len(said.members):
-        assert said.count(mark) > 500  # the others take them, and tell
+        assert said.count(mark) > 500  # the remaining members still ingest logs and serve queries
     for member in said.members[:away]:
         said.lab.run(member, "systemctl start loki")
-    eventually(lambda: said.count(mark) >= count, 180, "all lines are there", pause=3)
-    time.sleep(5)  # what would come twice
+    eventually(lambda: said.count(mark) >= count, 180, "all records have arrived", pause=3)
+    time.sleep(5)  # allow duplicates to arrive
     assert said.count(mark) == count

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Lines go from the store when their time is over, and no others. Nobody waits for that: lines come with old dates."""
+"""Retention deletes expired log records from storage, and no others. The records are backdated to avoid waiting."""
 
 from __future__ import annotations
 
@@ -14,10 +14,10 @@ from molecule.loki.conftest import Lines
 from tests.runs import good
 from tests.waiting import eventually
 
-#: Days of lines, by tier, that are a day too old, or have a day left.
+#: Record ages in days, by tier: one day past retention, and one day before it ends.
 OVER = {"short": 8, "long": 31, "audit": 366}
 LEFT = {"short": 6, "long": 29, "audit": 364}
-#: Loki looks for what is new in the store, and deletes, at once instead of after hours.
+#: Settings that make Loki resync its index from storage and delete chunks within seconds instead of hours.
 LOOK = {"storage_config": {"tsdb_shipper": {"resync_interval": "10s"}}}
 DELETE = {"compactor": {"compaction_interval": "10s", "retention_delete_delay": "5s"}}
 KEPT = "/var/lib/loki/tsdb-shipper-*"
@@ -25,14 +25,14 @@ DELETED = r'^loki_boltdb_shipper_retention_sweeper_chunk_deleted_duration_second
 
 
 def setting(said: Lines, **settings: object) -> None:
-    """Carry out settings of Loki, which restarts its members: they write their index to the store then."""
+    """Apply Loki settings. This restarts the members, which then upload their index to storage."""
     good(said.lab.make("site", f"ARGS=--tags loki -e '{json.dumps({'loki_settings': settings})}'"))
 
 
-def deleted(said: Lines) -> float:
-    """How many pieces of streams the compactor has taken from the store since it began."""
-    found = [re.findall(DELETED, said.ask(member, "/metrics"), re.MULTILINE) for member in said.members]
-    return sum(float(value) for values in found for value in values)
+def deleted(loki: Lines) -> float:
+    """Return the number of chunks that the compactor has deleted from storage since it started."""
+    matches = [re.findall(DELETED, loki.ask(member, "/metrics"), re.MULTILINE) for member in loki.members]
+    return sum(float(value) for values in matches for value in values)
 
 
 def test_lines_go_when_their_time_is_over(said: Lines) -> None:
@@ -42,8 +42,8 @@ def test_lines_go_when_their_time_is_over(said: Lines) -> None:
             "stream": {"host": "was", "service": "shop", "tier": tier, "days": str(days)},
             "values": [[str(now - days * 86400 * 10**9), f"mark {mark}"]],
         }
-        for kept in (OVER, LEFT)
-        for tier, days in kept.items()
+        for ages in (OVER, LEFT)
+        for tier, days in ages.items()
     ]
     said.write(said.members[0], "/loki/api/v1/push", {"streams": streams})
 
@@ -53,10 +53,10 @@ def test_lines_go_when_their_time_is_over(said: Lines) -> None:
     for member in said.members:
         said.write(member, "/flush")
     setting(said, **LOOK)
-    eventually(lambda: days() == {*OVER.values(), *LEFT.values()}, 180, "all are in the store", pause=5)
+    eventually(lambda: days() == {*OVER.values(), *LEFT.values()}, 180, "all records are in storage", pause=5)
     setting(said, **LOOK, **DELETE)
-    eventually(lambda: deleted(said) >= len(OVER), 120, "the compactor deletes", pause=5)
-    for member in said.members:  # which keep for hours what they had sent to the store, and what they had from it
+    eventually(lambda: deleted(said) >= len(OVER), 120, "the compactor has deleted the expired chunks", pause=5)
+    for member in said.members:  # members cache uploaded and downloaded index files for hours
         said.lab.run(member, f"systemctl stop loki; rm -r {KEPT}; systemctl start loki", timeout=120)
-    eventually(lambda: days() == {*LEFT.values()}, 120, "the store has only what is not too old", pause=5)
+    eventually(lambda: days() == {*LEFT.values()}, 120, "storage has only the unexpired records", pause=5)
     setting(said)

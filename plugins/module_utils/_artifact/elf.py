@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""For which architecture a program is, by its first bytes: https://refspecs.linuxfoundation.org/elf/gabi4+/ch4.eheader.html."""
+"""Architecture detection from a binary's ELF header: https://refspecs.linuxfoundation.org/elf/gabi4+/ch4.eheader.html."""
 
 from __future__ import annotations
 
@@ -12,29 +12,29 @@ from ansible_collections.holdfast.platform.plugins.module_utils._host.run import
 
 #: e_machine: EM_X86_64, EM_AARCH64.
 MACHINES = {62: "amd64", 183: "arm64"}
-#: What the kernel calls them (uname -m).
+#: Architectures by the kernel's machine name (uname -m).
 KERNEL = {"x86_64": "amd64", "aarch64": "arm64"}
 HEADER = 20
-"""Bytes that are needed to tell."""
+"""Number of header bytes needed to detect the architecture."""
 
 
 def of_machine(machine: str) -> str:
-    """What this host (`platform.machine()`) is called here. Raises Failed for one that there is nothing for."""
+    """Return the architecture for a `platform.machine()` value. Raises Failed if it is unsupported."""
     if machine not in KERNEL:
-        raise Failed(f"this host is a {machine}; there are artifacts for {', '.join(sorted(KERNEL))}")
+        raise Failed(f"unsupported host architecture {machine}; artifacts exist for {', '.join(sorted(KERNEL))}")
     return KERNEL[machine]
 
 
 def told(header: bytes) -> str:
-    """amd64, arm64, or a description of what it is instead. header: the first HEADER bytes."""
+    """Return amd64, arm64, or a description of the unsupported target. header: the first HEADER bytes."""
     if len(header) < HEADER or header[:4] != b"\x7fELF":
-        return "no Linux machine (no ELF program)"
+        return "a non-Linux platform (not an ELF binary)"
     order = "<" if header[5] == 1 else ">"
     (machine,) = struct.unpack_from(f"{order}H", header, 18)
-    return MACHINES.get(machine, f"an unknown machine (ELF machine {machine})")
+    return MACHINES.get(machine, f"an unknown architecture (ELF machine {machine})")
 
 
 def architecture(path: Path) -> str:
-    """See told(). Raises OSError."""
+    """Return the architecture of a binary; see parse_header(). Raises OSError."""
     with path.open("rb") as file:
         return told(file.read(HEADER))

@@ -1,10 +1,10 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Container images on a host: what containerd has of them in the namespace of Kubernetes, and importing the rest.
+"""Container images on a host: list those in containerd's Kubernetes namespace, and import the missing ones.
 
-An image is there when its reference is, and is of the id (the digest of its configuration) that the mirror names. The
-CRI plugin keeps a second reference for every image, which is that id; so one list tells both.
+An image is present if its reference exists and has the ID (configuration digest) that the mirror records. The CRI
+plugin stores that ID as a second reference for every image, so one listing covers both checks.
 """
 
 from __future__ import annotations
@@ -23,18 +23,18 @@ from ansible_collections.holdfast.platform.plugins.module_utils._host.wait impor
 
 CTR = ("/usr/local/bin/ctr", "--namespace", "k8s.io")
 PINNED = "io.cri-containerd.pinned"
-"""The label by which the kubelet knows what it must not remove when the disk gets full: no registry may give it back
-(containerd, internal/cri/labels)."""
+"""The label that exempts an image from kubelet garbage collection, because no registry may be available to pull it
+again (containerd, internal/cri/labels)."""
 HOSTS = "/etc/containerd/certs.d"
 SEEN = 30
-"""Seconds in which the CRI plugin has to have seen an image that was imported."""
+"""Seconds to wait for the CRI plugin to register an imported image."""
 
 
 @dataclass(frozen=True)
 class Image:
-    """An image that has to be there.
+    """A required image.
 
-    Where the mirror has no archive of it, id and sha256 are empty. digest is of the manifest that is pulled then.
+    If the mirror has no archive, id and sha256 are empty, and digest identifies the manifest to pull.
     """
 
     name: str
@@ -46,84 +46,88 @@ class Image:
     digest: str = ""
 
 
-def wanted(given: Sequence[Mapping[str, Any]], architecture: str) -> list[Image]:
-    """Read what the controller sends: {name, reference, digest, offers by architecture} each."""
+def wanted(entries: Sequence[Mapping[str, Any]], architecture: str) -> list[Image]:
+    """Parse the controller's payload: {name, reference, digest, offers by architecture} per image."""
     return [
-        Image(one["name"], one["reference"], **one["offers"].get(architecture, {"digest": one.get("digest", "")}))
-        for one in given
+        Image(
+            entry["name"], entry["reference"], **entry["offers"].get(architecture, {"digest": entry.get("digest", "")})
+        )
+        for entry in entries
     ]
 
 
 def parse(shown: str) -> dict[str, str]:
-    """What `ctr images ls` printed, as {reference: digest of its manifest}."""
+    """Parse the output of `ctr images ls` into {reference: manifest digest}."""
     rows = [line.split() for line in shown.splitlines()[1:]]
     return {row[0]: row[2] for row in rows if len(row) > 2}
 
 
 def superseded(shown: str, images: Sequence[Image]) -> list[str]:
-    """Pinned images that others of the same name came after, from what `ctr images ls` printed: they may go."""
+    """Return the pinned images in the output of `ctr images ls` that another version replaces, for unpinning."""
     names = {image.reference.rpartition(":")[0] for image in images}
-    wanted = {image.reference for image in images}
+    required = {image.reference for image in images}
     pinned = [row.split()[0] for row in shown.splitlines() if f"{PINNED}=pinned" in row]
-    return [one for one in pinned if one.rpartition(":")[0] in names and one not in wanted]
+    return [reference for reference in pinned if reference.rpartition(":")[0] in names and reference not in required]
 
 
 def found() -> dict[str, str] | None:
-    """What containerd has, as `parse` gives it; None where it does not run."""
+    """Return containerd's images in the format of `parse`, or None if containerd is not running."""
     try:
-        done = run([*CTR, "images", "ls"], timeout=60, check=False)
+        result = run([*CTR, "images", "ls"], timeout=60, check=False)
     except Failed:  # not installed yet
         return None
-    return None if done.status else parse(done.out)
+    return None if result.status else parse(result.out)
 
 
 def lacking(images: Sequence[Image], has: Mapping[str, str] | None) -> list[Image]:
-    """The images that containerd does not have, or has with other contents."""
+    """Return the images that are missing from containerd or whose contents differ."""
     has = has or {}
     return [image for image in images if not _there(image, has)]
 
 
 def _there(image: Image, has: Mapping[str, str]) -> bool:
     manifest = has.get(image.reference)
-    same = image.digest in ("", manifest) and (not image.id or has.get(image.id) == manifest)
-    return manifest is not None and same
+    matches = image.digest in ("", manifest) and (not image.id or has.get(image.id) == manifest)
+    return manifest is not None and matches
 
 
 def insist(images: Sequence[Image], architecture: str, *, pull: bool) -> None:
-    """Raise Failed when there is no way to get one of these images."""
-    gone = [image for image in images if not image.sha256]
-    if gone and not pull:
+    """Raise Failed if one of the images can be neither imported nor pulled."""
+    unavailable = [image for image in images if not image.sha256]
+    if unavailable and not pull:
         raise Failed(
-            f"{', '.join(image.reference for image in gone)} for {architecture}: the mirror has no archive; fill it "
-            "(`holdfast mirror --from build`, or playbooks/mirror.yml with mirror_source=build), or let hosts pull "
-            "(pull: true)"
+            f"{', '.join(image.reference for image in unavailable)} for {architecture}: the mirror has no archive; "
+            "fill the mirror (`holdfast mirror --from build`, or playbooks/mirror.yml with mirror_source=build), or "
+            "allow hosts to pull images (pull: true)"
         )
 
 
 def bring(images: Sequence[Image], files: Mapping[str, str]) -> None:
-    """Import archives, all checked before the first one; pull what the mirror has no archive of.
+    """Verify all archives, then import them. Pull the images that have no archive in the mirror.
 
-    What was imported the kubelet does not remove, until it is of another version.
+    Imported images are pinned against kubelet garbage collection until another version replaces them.
 
-    :raises Failed: an archive is damaged, or containerd refuses it.
+    :raises Failed: an archive is corrupt, or containerd rejects it.
     """
     with tempfile.TemporaryDirectory(dir="/var/tmp", prefix="holdfast-images-") as directory:  # noqa: S108 - private
         archives = {image.sha256: _archive(image, files, directory) for image in images if image.sha256}
         for image in images:
             if image.sha256:
                 archive = str(archives[image.sha256])
-                # Not through containerd's transfer service, which takes twice the time.
+                # Bypass containerd's transfer service, which takes twice as long.
                 run([*CTR, "images", "import", "--local", "--label", f"{PINNED}=pinned", archive], timeout=900)
             else:
                 _pull(image)
     for reference in superseded(run([*CTR, "images", "ls"]).out, images):
         run([*CTR, "images", "label", reference, f"{PINNED}="])
-    if still := until(lambda: [image.reference for image in lacking(images, found())], SEEN):
-        raise Failed(f"{', '.join(still)}: imported, and containerd does not show it with the id that the mirror names")
+    if missing := until(lambda: [image.reference for image in lacking(images, found())], SEEN):
+        raise Failed(
+            f"{', '.join(missing)}: imported, but containerd does not list the image ID that the mirror records"
+        )
 
 
 def _pull(image: Image) -> None:
-    """Let containerd pull an image. One that is pinned by its digest stays, as a kubelet would pull it by its tag."""
+    """Pull an image. Protect a digest-pinned one from garbage collection, because kubelet would re-pull it by tag."""
     exact = f"{image.reference}@{image.digest}" if image.digest else image.reference
     run([*CTR, "images", "pull", "--hosts-dir", HOSTS, exact], timeout=1800)
     if image.digest:
@@ -132,17 +136,17 @@ def _pull(image: Image) -> None:
 
 
 def _archive(image: Image, files: Mapping[str, str], directory: str) -> Path:
-    """An image's archive on this host, checked: brought here, or fetched into a directory."""
-    where = files.get(image.sha256) or image.url
-    archive = Path(where)
+    """Return the verified local archive of an image: either uploaded, or downloaded into the directory."""
+    location = files.get(image.sha256) or image.url
+    archive = Path(location)
     try:
-        if not where.startswith("/"):
+        if not location.startswith("/"):
             archive = Path(directory, image.sha256)
-            with versions.opened(where) as source, archive.open("wb") as copy:
+            with versions.opened(location) as source, archive.open("wb") as copy:
                 shutil.copyfileobj(source, copy, versions.CHUNK)
         actual, _ = hash_file(archive)
     except OSError as error:
-        raise Failed(f"{image.reference}: {where}: {error}") from error
+        raise Failed(f"{image.reference}: {location}: {error}") from error
     if actual != image.sha256:
-        raise Failed(f"{image.reference}: {where} is damaged: its sum is {actual}, expected {image.sha256}")
+        raise Failed(f"{image.reference}: {location} is corrupt: its checksum is {actual}, expected {image.sha256}")
     return archive

@@ -1,14 +1,14 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Artifacts on a host: each version in a directory of its own, and one link that says which of them is in use.
+"""Artifacts on a host: one directory per version, and a symlink that selects the active version.
 
     /opt/holdfast/artifacts/<name>/<version>-<key>/<program>, record.json
     /opt/holdfast/artifacts/<name>/current -> <version>-<key>
     /usr/local/bin/<program> -> /opt/holdfast/artifacts/<name>/current/<program>
 
-A version appears by a rename, once all of its programs are there and checked; it comes into use by another one. Until
-all artifacts of a call are there, nothing that is in use changes.
+A version directory is renamed into place once all of its binaries are unpacked and verified. A second rename activates
+it. No active version changes until all artifacts of a call are on the host.
 """
 
 from __future__ import annotations
@@ -34,14 +34,14 @@ from ansible_collections.holdfast.platform.plugins.module_utils._host.run import
 ROOT = Path("/opt/holdfast/artifacts")
 RECORD = "record.json"
 TIMEOUT = 60
-"""Seconds without a byte from a mirror."""
+"""Read timeout for mirror downloads, in seconds."""
 _OPENER = urllib.request.build_opener()
 CHUNK = 1 << 20
 
 
 @dataclass(frozen=True)
 class Offer:
-    """What a mirror has of an artifact. sha256 is empty where it has nothing, then only what is here can be used."""
+    """An artifact's archive in the mirror. If sha256 is empty there is none, and only a local version is usable."""
 
     key: str
     sha256: str = ""
@@ -51,7 +51,7 @@ class Offer:
 
 @dataclass(frozen=True)
 class Wanted:
-    """An artifact that has to be in use. `offers` are by architecture, the preferred one first."""
+    """An artifact version to activate. `offers` are keyed by architecture, with the preferred offer first."""
 
     name: str
     version: str
@@ -60,16 +60,16 @@ class Wanted:
     offers: Mapping[str, Sequence[Offer]]
 
     @classmethod
-    def of(cls, given: Mapping[str, Any]) -> Wanted:
-        """Read what the controller sends."""
-        offers = {name: [Offer(**offer) for offer in several] for name, several in given["offers"].items()}
-        directory = Path(given["directory"])
-        return cls(given["name"], given["version"], given["programs"], directory, offers)
+    def of(cls, entry: Mapping[str, Any]) -> Wanted:
+        """Parse an entry of the controller's payload."""
+        offers = {name: [Offer(**offer) for offer in candidates] for name, candidates in entry["offers"].items()}
+        directory = Path(entry["directory"])
+        return cls(entry["name"], entry["version"], entry["programs"], directory, offers)
 
 
 @dataclass(frozen=True)
 class Step:
-    """What has to be done for one artifact. `before` is the version in use, or empty."""
+    """The planned changes for one artifact. `before` is the active version, or empty."""
 
     wanted: Wanted
     target: Path
@@ -85,44 +85,44 @@ class Step:
 
 
 def _have(directory: Path) -> None:
-    """Make a directory that every user can pass, whatever root's umask is: not all programs run as root."""
-    for place in reversed([directory, *directory.parents]):
-        if not place.exists():
-            place.mkdir(exist_ok=True)
-            place.chmod(0o755)
+    """Create a world-traversable directory regardless of root's umask, because not all binaries run as root."""
+    for path in reversed([directory, *directory.parents]):
+        if not path.exists():
+            path.mkdir(exist_ok=True)
+            path.chmod(0o755)
 
 
 class Host:
-    """The artifacts of this host. `files` are archives that were brought here, by their sum."""
+    """The artifacts on this host. `files` maps checksums to the archives that the controller uploaded."""
 
     def __init__(self, machine: str, files: Mapping[str, str], root: Path = ROOT) -> None:
         self.architecture, self.files, self.root = elf.of_machine(machine), files, root
 
-    # -- what is to be done --------------------------------------------------------------------------------------------
+    # -- planning ------------------------------------------------------------------------------------------------------
     def held(self, wanted: Sequence[Wanted], hold: Mapping[str, str]) -> dict[str, str]:
-        """The artifacts that stay at another version than the wanted one, and at which.
+        """Return the artifacts that are held at a version other than the requested one, with that version.
 
-        hold: a file for each that is not to change while this file is there. One that was never installed is not held.
+        hold: per artifact, a file whose existence freezes the version. An artifact that is not installed is never held.
         """
         versions = {}
-        for one in wanted:
-            used = self._used(one.name)
-            same = [f"{one.version}-{offer.key}" for offer in one.offers.get(self.architecture, [])]
-            if used and used not in same and one.name in hold and Path(hold[one.name]).exists():
-                versions[one.name] = used.rpartition("-")[0]
+        for spec in wanted:
+            active = self._used(spec.name)
+            requested = [f"{spec.version}-{offer.key}" for offer in spec.offers.get(self.architecture, [])]
+            if active and active not in requested and spec.name in hold and Path(hold[spec.name]).exists():
+                versions[spec.name] = active.rpartition("-")[0]
         return versions
 
     def _used(self, name: str) -> str:
-        """The version in use, with its key; empty when there is none."""
+        """Return the active version with its key, or an empty string if there is none."""
         current = self.root / name / "current"
         return current.readlink().name if current.is_symlink() else ""
 
     def plan(self, wanted: Sequence[Wanted]) -> list[Step]:
-        """Decide; nothing is changed.
+        """Plan the changes without making any.
 
-        :raises Failed: an artifact can't be had for this host, or something that is not ours is in its place.
+        :raises Failed: an artifact is unavailable for this host, or an unmanaged file occupies a symlink's path.
         """
-        steps = [self._step(one) for one in wanted]
+        steps = [self._step(spec) for spec in wanted]
         problems = [problem for step in steps for problem in self._in_the_way(step)]
         if problems:
             raise Failed("; ".join(problems))
@@ -130,25 +130,30 @@ class Host:
 
     def _step(self, wanted: Wanted) -> Step:
         offers = wanted.offers.get(self.architecture, [])
-        home = self.root / wanted.name
-        places = [(home / f"{wanted.version}-{offer.key}", offer) for offer in offers]
-        here = next(((place, offer) for place, offer in places if self._complete(place, wanted)), None)
-        chosen = here or next(((place, offer) for place, offer in places if offer.sha256), None)
+        artifact_dir = self.root / wanted.name
+        places = [(artifact_dir / f"{wanted.version}-{offer.key}", offer) for offer in offers]
+        local = next(
+            ((version_dir, offer) for version_dir, offer in places if self._complete(version_dir, wanted)), None
+        )
+        chosen = local or next(((version_dir, offer) for version_dir, offer in places if offer.sha256), None)
         if chosen is None:
-            known = sorted(name for name, several in wanted.offers.items() if any(offer.sha256 for offer in several))
+            available = sorted(
+                name for name, candidates in wanted.offers.items() if any(offer.sha256 for offer in candidates)
+            )
             raise Failed(
                 f"{wanted.name} {wanted.version} for {self.architecture}: the mirror has "
-                f"{f'it for {known[0]} only' if known else 'nothing of it'}; fill it (playbooks/mirror.yml, with "
-                f"mirror_architecture={self.architecture}, or `holdfast mirror {wanted.name}`)"
+                f"{f'an archive for {available[0]} only' if available else 'no archive'}; fill the mirror "
+                f"(playbooks/mirror.yml with mirror_architecture={self.architecture}, "
+                f"or `holdfast mirror {wanted.name}`)"
             )
         target, offer = chosen
         before = self._used(wanted.name)
-        old = _record(home / before)["programs"] if before else {}
+        old = _record(artifact_dir / before)["programs"] if before else {}
         return Step(
             wanted=wanted,
             target=target,
             offer=offer,
-            fetch=here is None,
+            fetch=local is None,
             before=before,
             link=[name for name in wanted.programs if not self._ours(wanted, wanted.directory / name)],
             unlink=[
@@ -168,33 +173,36 @@ class Host:
         for name in step.link:
             path = step.wanted.directory / name
             if path.is_symlink() and str(path.readlink()).startswith(f"{self.root}/"):
-                continue  # another artifact's, or of an older layout
+                continue  # belongs to another artifact or to an older layout
             if path.is_symlink() or path.exists():
-                yield f"{path}: is there and not ours, so {step.wanted.name} is not installed over it; remove it first"
+                yield (
+                    f"{path}: exists and is not managed by Holdfast, so {step.wanted.name} was not installed; "
+                    "remove the file first"
+                )
 
     def _complete(self, place: Path, wanted: Wanted) -> bool:
-        """Whether a version is here with programs of the sizes that they had. Their sums would take seconds."""
+        """Return whether a version exists and its binaries have the recorded sizes. Checksums would take seconds."""
         programs = _record(place)["programs"]
         try:
             return set(programs) == set(wanted.programs) and all(
-                (place / name).stat().st_size == about["size"] for name, about in programs.items()
+                (place / name).stat().st_size == metadata["size"] for name, metadata in programs.items()
             )
         except OSError:
             return False
 
-    # -- doing it ------------------------------------------------------------------------------------------------------
+    # -- applying ------------------------------------------------------------------------------------------------------
     def fetch(self, steps: Sequence[Step]) -> None:
-        """Get all that is missing, beside what is in use.
+        """Download the missing versions without activating them.
 
-        :raises Failed: something is not what it should be.
+        :raises Failed: a download or its verification failed.
         """
         with self._locked():
             self._obtain_all(steps)
 
     def apply(self, steps: Sequence[Step], keep: int) -> None:
-        """Get all that is missing, then bring it into use, then remove versions but the newest `keep` that were in use.
+        """Download the missing versions, activate them, and keep only the `keep` most recently active versions.
 
-        :raises Failed: something is not what it should be; what is in use has not changed, then.
+        :raises Failed: a download or its verification failed. The active versions are unchanged.
         """
         with self._locked():
             self._obtain_all(steps)
@@ -215,48 +223,50 @@ class Host:
                 self._obtain(step)
 
     def _obtain(self, step: Step) -> None:
-        home = step.target.parent
-        _have(home)
-        for left in home.glob(".new-*"):
-            shutil.rmtree(left)  # of a run that was killed
-        draft = Path(tempfile.mkdtemp(dir=home, prefix=".new-"))
+        artifact_dir = step.target.parent
+        _have(artifact_dir)
+        for leftover in artifact_dir.glob(".new-*"):
+            shutil.rmtree(leftover)  # left behind by a killed run
+        staging = Path(tempfile.mkdtemp(dir=artifact_dir, prefix=".new-"))
         try:
             title = f"{step.wanted.name} {step.wanted.version}"
-            where = self.files.get(step.offer.sha256) or step.offer.url
+            location = self.files.get(step.offer.sha256) or step.offer.url
             try:
-                with opened(where) as source:
-                    programs, actual = _unpack(source, draft)
+                with opened(location) as source:
+                    programs, actual = _unpack(source, staging)
             except (OSError, tarfile.TarError, EOFError) as error:
-                raise Failed(f"{title}: {where}: {error}") from error
+                raise Failed(f"{title}: {location}: {error}") from error
             if actual != step.offer.sha256:
-                raise Failed(f"{title}: {where} is damaged: its sum is {actual}, expected {step.offer.sha256}")
-            self._judge(title, where, draft, programs, step.wanted)
+                raise Failed(f"{title}: {location} is corrupt: its checksum is {actual}, expected {step.offer.sha256}")
+            self._judge(title, location, staging, programs, step.wanted)
             record = {"name": step.wanted.name, "version": step.wanted.version, "programs": programs}
-            (draft / RECORD).write_text(json.dumps(record, sort_keys=True), encoding="utf-8")
-            for file in draft.iterdir():
+            (staging / RECORD).write_text(json.dumps(record, sort_keys=True), encoding="utf-8")
+            for file in staging.iterdir():
                 with file.open("rb") as handle:
                     os.fsync(handle.fileno())
-            draft.chmod(0o755)
-            if step.target.exists():  # and not complete
-                step.target.replace(draft.with_name(f"{draft.name}-damaged"))
-            draft.replace(step.target)
+            staging.chmod(0o755)
+            if step.target.exists():  # but is incomplete
+                step.target.replace(staging.with_name(f"{staging.name}-damaged"))
+            staging.replace(step.target)
         finally:
-            for left in home.glob(".new-*"):
-                shutil.rmtree(left)
+            for leftover in artifact_dir.glob(".new-*"):
+                shutil.rmtree(leftover)
 
-    def _judge(self, title: str, where: str, draft: Path, programs: Mapping[str, Any], wanted: Wanted) -> None:
+    def _judge(self, title: str, location: str, staging: Path, programs: Mapping[str, Any], wanted: Wanted) -> None:
         if set(programs) != set(wanted.programs):
-            raise Failed(f"{title}: {where} has {', '.join(sorted(programs))}, expected {', '.join(wanted.programs)}")
+            raise Failed(
+                f"{title}: {location} contains {', '.join(sorted(programs))}, expected {', '.join(wanted.programs)}"
+            )
         for name in wanted.programs:
-            found = elf.architecture(draft / name)
-            if found != self.architecture:
-                raise Failed(f"{title}: {name} in {where} is for {found}, expected {self.architecture}")
+            actual = elf.architecture(staging / name)
+            if actual != self.architecture:
+                raise Failed(f"{title}: {name} in {location} is built for {actual}, expected {self.architecture}")
 
     def _use(self, step: Step) -> None:
         current = step.target.parent / "current"
         if step.before != step.target.name:
             _point(current, Path(step.target.name))
-            os.utime(step.target)  # in use last: which versions are kept goes by that
+            os.utime(step.target)  # record the activation time, which determines the versions to keep
         if step.link:
             step.wanted.directory.mkdir(parents=True, exist_ok=True)
         for name in step.link:
@@ -273,12 +283,12 @@ class Host:
 
 
 def changed_programs(steps: Sequence[Step]) -> list[str]:
-    """The programs in use that are others now, by their contents; call it when everything is done."""
+    """Return the active binaries whose contents changed. Call this after the steps have been applied."""
     changed = []
     for step in steps:
         old = _record(step.target.parent / step.before)["programs"] if step.before else {}
         new = _record(step.target)["programs"] or dict.fromkeys(step.wanted.programs)  # check mode: not known yet
-        changed += [name for name, about in new.items() if about is None or about != old.get(name)]
+        changed += [name for name, metadata in new.items() if metadata is None or metadata != old.get(name)]
     return sorted(changed)
 
 
@@ -291,24 +301,24 @@ def _record(place: Path) -> dict[str, Any]:
 
 
 def _point(link: Path, target: Path) -> None:
-    """Make a link, or let one point elsewhere, at once."""
-    draft = link.with_name(f".{link.name}.new")
-    draft.unlink(missing_ok=True)
-    draft.symlink_to(target)
-    draft.replace(link)
+    """Create or retarget a symlink atomically."""
+    staging = link.with_name(f".{link.name}.new")
+    staging.unlink(missing_ok=True)
+    staging.symlink_to(target)
+    staging.replace(link)
 
 
 @contextmanager
-def opened(where: str) -> Iterator[IO[bytes]]:
-    if where.startswith("/"):
-        with Path(where).open("rb") as file:
+def opened(location: str) -> Iterator[IO[bytes]]:
+    if location.startswith("/"):
+        with Path(location).open("rb") as file:
             yield file
         return
     try:
-        with _OPENER.open(where, timeout=TIMEOUT) as answer:
-            yield answer
+        with _OPENER.open(location, timeout=TIMEOUT) as response:
+            yield response
     except urllib.error.URLError as error:
-        raise Failed(f"{where}: {getattr(error, 'reason', error)}") from error
+        raise Failed(f"{location}: {getattr(error, 'reason', error)}") from error
 
 
 class _Hashed:
@@ -324,13 +334,13 @@ class _Hashed:
 
 
 def _unpack(source: IO[bytes], target: Path) -> tuple[dict[str, dict[str, Any]], str]:
-    """Write the programs of an archive into a directory: {name: {sha256, size}}, and the sum of the whole archive."""
+    """Extract an archive's binaries into a directory. Return {name: {sha256, size}} and the archive's checksum."""
     stream, programs = _Hashed(source), {}
     with tarfile.open(fileobj=stream, mode="r|") as archive:  # type: ignore[call-overload]
         for entry in archive:
             content = archive.extractfile(entry)
             if content is None or "/" in entry.name or entry.name.startswith("."):
-                raise Failed(f"{entry.name}: an archive of programs holds nothing else")
+                raise Failed(f"{entry.name}: unexpected entry; the archive may contain only binaries")
             digest, size = hashlib.sha256(), 0
             with (target / entry.name).open("wb") as output:
                 for block in iter(lambda content=content: content.read(CHUNK), b""):  # type: ignore[misc]

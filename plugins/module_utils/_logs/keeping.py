@@ -22,7 +22,7 @@ from ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch.c
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
 
 PREFIX = "holdfast-logs-"
-#: Those of spans, and of what else Jaeger reads.
+#: Prefix of the span indices and the other indices that Jaeger reads.
 TRACES = "holdfast-traces-jaeger-"
 #: The request for the rows that `parse` takes.
 LIST = f"/_cat/indices/{PREFIX}*,{TRACES}*?format=json&bytes=b&h=index,status,pri,rep,pri.store.size"
@@ -47,7 +47,7 @@ def parse(rows: Iterable[Mapping[str, Any]]) -> list[Index]:
 
     An application can name any tier in an OTLP attribute. Such an index counts as `long`.
     """
-    found = []
+    indices = []
     for row in rows:
         match = _NAME.fullmatch(row["index"])
         if not match:
@@ -60,8 +60,8 @@ def parse(rows: Iterable[Mapping[str, Any]]) -> list[Index]:
         # Closed and unassigned indices report no size.
         primaries, replicas, size = (int(row.get(key) or 0) for key in ("pri", "rep", "pri.store.size"))
         is_open = row.get("status") == "open"
-        found.append(Index(match[0], tier, day, is_open, primaries * (1 + replicas), replicas, size * (1 + replicas)))
-    return sorted(found, key=lambda index: (index.day, index.name))
+        indices.append(Index(match[0], tier, day, is_open, primaries * (1 + replicas), replicas, size * (1 + replicas)))
+    return sorted(indices, key=lambda index: (index.day, index.name))
 
 
 def expired(indices: Iterable[Index], keep: Mapping[str, int], today: date) -> list[Index]:
@@ -70,13 +70,13 @@ def expired(indices: Iterable[Index], keep: Mapping[str, int], today: date) -> l
 
 
 def over_limit(indices: Sequence[Index], max_size: int, today: date) -> list[Index]:
-    """Return the oldest indices that have to go for the rest to fit max_size bytes, but no audit or current ones."""
-    excess, found = sum(index.size for index in indices) - max_size, []
+    """Return the oldest indices to delete so that the rest fits max_size bytes, except audit and current indices."""
+    excess, selected = sum(index.size for index in indices) - max_size, []
     for index in indices:
         if excess > 0 and index.size and index.tier != "audit" and index.day < today:
-            found.append(index)
+            selected.append(index)
             excess -= index.size
-    return found
+    return selected
 
 
 def enforce(client: Client, keep: Mapping[str, int], max_size: int | None, today: date) -> None:
@@ -99,10 +99,12 @@ def enforce(client: Client, keep: Mapping[str, int], max_size: int | None, today
 
 def main() -> int:
     """Entry point of the timer. The argument is a JSON file: access to Elasticsearch, `keep` and `max_size`."""
-    given = json.loads(Path(sys.argv[1]).read_text(encoding="utf-8"))
-    keep, max_size = given.pop("keep"), given.pop("max_size")
+    config = json.loads(Path(sys.argv[1]).read_text(encoding="utf-8"))
+    keep, max_size = config.pop("keep"), config.pop("max_size")
     try:
-        enforce(Client(**given), keep, None if max_size == "unlimited" else max_size, datetime.now(timezone.utc).date())
+        enforce(
+            Client(**config), keep, None if max_size == "unlimited" else max_size, datetime.now(timezone.utc).date()
+        )
     except Failed as error:
         print(f"log retention failed: {error}", file=sys.stderr)
         return 1

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Reading the logs of all hosts from Loki (https://grafana.com/docs/loki/latest/reference/loki-http-api/)."""
+"""Log queries against Loki (https://grafana.com/docs/loki/latest/reference/loki-http-api/)."""
 
 from __future__ import annotations
 
@@ -21,10 +21,10 @@ _SECONDS = {"s": 1, "m": 60, "h": 3600, "d": 86400, "w": 604800}
 
 
 class Client(rest.Client):
-    """Asks the members as one of their tenants, who is empty where they know one alone."""
+    """A client that queries the members as one tenant. The tenant is empty in single-tenant mode."""
 
     def __init__(self, given: Mapping[str, Any]) -> None:
-        """Take what the module's options describe."""
+        """Initialize the client from the module's options."""
         urls = list(given["members"].values())
         super().__init__(urls, ca_path=given["ca"], client_cert=given["certificate"], client_key=given["key"])
         if given["tenant"]:
@@ -35,33 +35,35 @@ def _quoted(text: str) -> str:
     return json.dumps(text, ensure_ascii=False)
 
 
-def query(given: Mapping[str, Any]) -> str:
-    """Return the search for lines in LogQL, by what is not empty of `service`, `host`, `zone`, `level`, `request` and
-    `text`. Raises Failed."""
-    labels = [f"{key}={_quoted(given[key])}" for key in ("service", "host", "zone") if given[key]]
-    if given["level"]:
-        labels.append(f'level=~"{"|".join(above(given["level"]))}"')
-    found = "{" + ", ".join(labels or ['host=~".+"']) + "}"
-    if given["text"]:
-        found += f" |~ {_quoted('(?i)' + re.escape(given['text']))}"
-    if given["request"]:
-        wanted = _quoted(given["request"])
-        found += f" | request_id={wanted} or trace_id={wanted}"
-    return found
+def query(params: Mapping[str, Any]) -> str:
+    """Build a LogQL query from the non-empty filters.
+
+    The filters are `service`, `host`, `zone`, `level`, `request` and `text`. Raises Failed.
+    """
+    labels = [f"{key}={_quoted(params[key])}" for key in ("service", "host", "zone") if params[key]]
+    if params["level"]:
+        labels.append(f'level=~"{"|".join(above(params["level"]))}"')
+    logql = "{" + ", ".join(labels or ['host=~".+"']) + "}"
+    if params["text"]:
+        logql += f" |~ {_quoted('(?i)' + re.escape(params['text']))}"
+    if params["request"]:
+        request_id = _quoted(params["request"])
+        logql += f" | request_id={request_id} or trace_id={request_id}"
+    return logql
 
 
 def start(since: str, now: float) -> int:
-    """Return a beginning in nanoseconds; now: the time in seconds. Raises Failed."""
-    found = moment(since)
-    if found.startswith("now-"):
-        return int((now - int(found[4:-1]) * _SECONDS[found[-1]]) * 1e9)
-    return int(datetime.fromisoformat(found).timestamp() * 1e9)
+    """Return the start time in nanoseconds. now: the current time in seconds. Raises Failed."""
+    parsed = moment(since)
+    if parsed.startswith("now-"):
+        return int((now - int(parsed[4:-1]) * _SECONDS[parsed[-1]]) * 1e9)
+    return int(datetime.fromisoformat(parsed).timestamp() * 1e9)
 
 
 def read(streams: Iterable[Mapping[str, Any]], last: int) -> list[str]:
-    """Return the newest lines of an answer, the oldest first."""
-    found = [(int(value[0]), value[1], stream["stream"]) for stream in streams for value in stream["values"]]
-    found.sort(key=lambda line: line[0])
+    """Format the latest log records of a response, oldest first."""
+    records = [(int(value[0]), value[1], stream["stream"]) for stream in streams for value in stream["values"]]
+    records.sort(key=lambda line: line[0])
     return [
         shown(
             {
@@ -70,26 +72,28 @@ def read(streams: Iterable[Mapping[str, Any]], last: int) -> list[str]:
                 "message": text,
             }
         )
-        for at, text, labels in found[-last:]
+        for at, text, labels in records[-last:]
     ]
 
 
-def _ask(asked: rest.Client, where: str, **options: object) -> Any:
-    """Ask the members in turn. Raises Failed."""
+def _ask(asked: rest.Client, endpoint: str, **options: object) -> Any:
+    """Query the members in turn until one responds. Raises Failed."""
     try:
-        return asked.first(f"/loki/api/v1/{where}?{urlencode(options)}", patience=10, timeout=60)[1]["data"]["result"]
+        return asked.first(f"/loki/api/v1/{endpoint}?{urlencode(options)}", patience=10, timeout=60)[1]["data"][
+            "result"
+        ]
     except rest.UnavailableError as error:
         raise Failed(str(error)) from error
 
 
-def lines(asked: rest.Client, given: Mapping[str, Any]) -> list[str]:
-    """Return the newest lines that are wanted, the oldest first. Raises Failed."""
-    begin, limit = start(given["since"], time.time()), given["last"]
-    return read(_ask(asked, "query_range", query=query(given), start=begin, limit=limit), limit)
+def lines(asked: rest.Client, params: Mapping[str, Any]) -> list[str]:
+    """Return the latest matching log records, oldest first. Raises Failed."""
+    start_ns, limit = start(params["since"], time.time()), params["last"]
+    return read(_ask(asked, "query_range", query=query(params), start=start_ns, limit=limit), limit)
 
 
 def silent(asked: rest.Client, hosts: Sequence[str], minutes: int, text: str = "") -> list[str]:
-    """Name the hosts of which no line, or none with this text, has come for some minutes. Raises Failed."""
+    """Return the hosts that sent no log record, or none with this text, in the last minutes. Raises Failed."""
     contains = f" |= {_quoted(text)} " if text else ""
-    found = _ask(asked, "query", query=f'sum by (host) (count_over_time({{host=~".+"}}{contains}[{minutes}m]))')
-    return sorted(set(hosts) - {one["metric"].get("host") for one in found})
+    series = _ask(asked, "query", query=f'sum by (host) (count_over_time({{host=~".+"}}{contains}[{minutes}m]))')
+    return sorted(set(hosts) - {sample["metric"].get("host") for sample in series})

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Reading the logs and traces of all hosts: what is wanted, how it looks, and who sends nothing."""
+"""Log and trace queries against Elasticsearch: build queries, format records, and find hosts that send no logs."""
 
 from __future__ import annotations
 
@@ -16,74 +16,76 @@ from ansible_collections.holdfast.platform.plugins.module_utils._host.run import
 from ansible_collections.holdfast.platform.plugins.module_utils._logs.keeping import PREFIX, TRACES
 
 LEVELS = ("trace", "debug", "info", "warn", "error", "fatal")
-#: What people call them.
+#: Common aliases of the log levels.
 _NAMES = {"warning": "warn", "err": "error", "crit": "fatal", "critical": "fatal", "notice": "info"}
-#: How many lines one answer may have.
+#: Maximum number of log records per response.
 MOST = 10_000
-#: What a line begins with; the rest is told behind its message.
+#: Fields that start a formatted line. The other fields follow the message.
 _FIRST = ("@timestamp", "host", "service", "level", "message")
-#: What is the same for all lines of a host, or for machines alone.
+#: Fields that are not displayed: constant per host, or for internal use.
 _QUIET = ("zone", "tier")
-#: What narrows a search for lines.
+#: Options that filter a log search.
 _NARROW = ("service", "host", "zone", "level", "request", "text")
 
 
 def above(level: str) -> list[str]:
-    """Return a level and all worse ones. Raises Failed for an unknown one."""
+    """Return a log level and all higher severities. Raises Failed for an unknown level."""
     name = _NAMES.get(level.lower(), level.lower())
     if name not in LEVELS:
-        raise Failed(f"level: {level!r} is none of {', '.join(LEVELS)}")
+        raise Failed(f"level: {level!r} is not one of {', '.join(LEVELS)}")
     return list(LEVELS[LEVELS.index(name) :])
 
 
 def moment(since: str) -> str:
-    """Return a beginning as Elasticsearch reads it: a duration before now such as 90m, or a time. Raises Failed."""
+    """Convert a relative duration such as 90m, or a timestamp, to an Elasticsearch start time. Raises Failed."""
     if re.fullmatch(r"[1-9][0-9]*[smhdw]", since):
         return f"now-{since}"
     try:
-        found = datetime.fromisoformat(re.sub("[Zz]$", "+00:00", since.strip()))
+        parsed = datetime.fromisoformat(re.sub("[Zz]$", "+00:00", since.strip()))
     except ValueError as error:
         raise Failed(
-            f"since: {since!r} is neither a duration such as 90m nor a time such as 2026-12-20 14:00"
+            f"since: {since!r} is neither a duration such as 90m nor a timestamp such as 2026-12-20 14:00"
         ) from error
-    return (found if found.tzinfo else found.replace(tzinfo=timezone.utc)).isoformat()
+    return (parsed if parsed.tzinfo else parsed.replace(tzinfo=timezone.utc)).isoformat()
 
 
-def query(given: Mapping[str, Any]) -> dict[str, Any]:
-    """Return the search for lines: `since`, `last`, and where they are not empty `service`, `host`, `zone`, `level`,
-    `request` and `text`. Raises Failed."""
-    wanted: list[dict[str, Any]] = [{"range": {"@timestamp": {"gte": moment(given["since"])}}}]
-    wanted += [{"term": {key: given[key]}} for key in ("service", "host", "zone") if given[key]]
-    if given["level"]:
-        wanted.append({"terms": {"level": above(given["level"])}})
-    if given["request"]:
-        wanted.append({"multi_match": {"query": given["request"], "fields": ["request_id", "trace_id"]}})
-    if given["text"]:
-        wanted.append({"match_phrase": {"message": given["text"]}})
+def query(params: Mapping[str, Any]) -> dict[str, Any]:
+    """Build a log query from `since`, `last` and the non-empty filters.
+
+    The filters are `service`, `host`, `zone`, `level`, `request` and `text`. Raises Failed.
+    """
+    filters: list[dict[str, Any]] = [{"range": {"@timestamp": {"gte": moment(params["since"])}}}]
+    filters += [{"term": {key: params[key]}} for key in ("service", "host", "zone") if params[key]]
+    if params["level"]:
+        filters.append({"terms": {"level": above(params["level"])}})
+    if params["request"]:
+        filters.append({"multi_match": {"query": params["request"], "fields": ["request_id", "trace_id"]}})
+    if params["text"]:
+        filters.append({"match_phrase": {"message": params["text"]}})
     return {
-        "size": given["last"],
+        "size": params["last"],
         "sort": [{"@timestamp": {"order": "desc", "unmapped_type": "date_nanos"}}],
-        "query": {"bool": {"filter": wanted}},
+        "query": {"bool": {"filter": filters}},
     }
 
 
-def spans(given: Mapping[str, Any]) -> dict[str, Any]:
-    """Return the search for what a request became, by `request`, `since` and `last`. Raises Failed."""
-    start = {"gte": moment(given["since"]), "format": "strict_date_optional_time"}
-    trace = {"term": {"traceID": given["request"].replace("-", "").lower()}}
+def spans(params: Mapping[str, Any]) -> dict[str, Any]:
+    """Build the query for the spans of a request from `request`, `since` and `last`. Raises Failed."""
+    start = {"gte": moment(params["since"]), "format": "strict_date_optional_time"}
+    trace = {"term": {"traceID": params["request"].replace("-", "").lower()}}
     return {
-        "size": given["last"],
+        "size": params["last"],
         "sort": [{"startTimeMillis": {"order": "desc", "unmapped_type": "date"}}],
         "query": {"bool": {"filter": [{"range": {"startTimeMillis": start}}, trace]}},
     }
 
 
 def told(span: Mapping[str, Any]) -> dict[str, Any]:
-    """Return a span, as Jaeger has it, as a line that tells of it when it began."""
+    """Convert a Jaeger span to a log record that is timestamped with the start of the span."""
     tags = {tag["key"]: tag["value"] for tag in (*(span["process"].get("tags") or ()), *(span.get("tags") or ()))}
-    began = datetime.fromtimestamp(span["startTime"] / 1e6, timezone.utc)
+    started = datetime.fromtimestamp(span["startTime"] / 1e6, timezone.utc)
     return {
-        "@timestamp": began.isoformat(timespec="microseconds"),
+        "@timestamp": started.isoformat(timespec="microseconds"),
         "host": tags.get("host", "-"),
         "service": span["process"]["serviceName"],
         "level": "error" if tags.get("error") else "info",
@@ -93,38 +95,38 @@ def told(span: Mapping[str, Any]) -> dict[str, Any]:
 
 
 def shown(line: Mapping[str, Any]) -> str:
-    """Return a line as people read it, its time in UTC, and control characters made harmless."""
+    """Format a log record for display, with the time in UTC and control characters replaced by spaces."""
     time, host, service, level, message = (str(line.get(key, "-")) for key in _FIRST)
     rest = {key: value for key, value in sorted(line.items()) if key not in (*_FIRST, *_QUIET)}
-    more = " ".join(f"{key}={value if isinstance(value, str) else json.dumps(value)}" for key, value in rest.items())
-    text = f"{time[:23].replace('T', ' ')} {host} {service} {level:<5} {message} {more}".rstrip()
-    return "".join(letter if letter.isprintable() else " " for letter in text)
+    extra = " ".join(f"{key}={value if isinstance(value, str) else json.dumps(value)}" for key, value in rest.items())
+    text = f"{time[:23].replace('T', ' ')} {host} {service} {level:<5} {message} {extra}".rstrip()
+    return "".join(char if char.isprintable() else " " for char in text)
 
 
-def _search(client: Client, body: Mapping[str, Any], of: str = PREFIX) -> Any:
-    """Search all days of lines, or of something else, whichever member answers. Raises Failed."""
-    where = f"/{of}*/_search?ignore_unavailable=true&allow_no_indices=true"
-    return read(client, where, body=body, method="POST", patience=10)
+def _search(client: Client, body: Mapping[str, Any], prefix: str = PREFIX) -> Any:
+    """Search all daily indices with a prefix (logs by default) on any member that responds. Raises Failed."""
+    path = f"/{prefix}*/_search?ignore_unavailable=true&allow_no_indices=true"
+    return read(client, path, body=body, method="POST", patience=10)
 
 
-def lines(client: Client, given: Mapping[str, Any]) -> list[str]:
-    """Return the newest lines that are wanted, the oldest first; of a request alone with its spans. Raises Failed."""
-    found = [hit["_source"] for hit in _search(client, query(given))["hits"]["hits"]]
-    if [key for key in _NARROW if given[key]] == ["request"]:
-        found += [told(hit["_source"]) for hit in _search(client, spans(given), f"{TRACES}span-")["hits"]["hits"]]
-    found.sort(key=lambda line: str(line["@timestamp"]))
-    return [shown(line) for line in found[-given["last"] :]]
+def lines(client: Client, params: Mapping[str, Any]) -> list[str]:
+    """Return the latest matching records, oldest first, plus spans if `request` is the only filter. Raises Failed."""
+    records = [hit["_source"] for hit in _search(client, query(params))["hits"]["hits"]]
+    if [key for key in _NARROW if params[key]] == ["request"]:
+        records += [told(hit["_source"]) for hit in _search(client, spans(params), f"{TRACES}span-")["hits"]["hits"]]
+    records.sort(key=lambda line: str(line["@timestamp"]))
+    return [shown(line) for line in records[-params["last"] :]]
 
 
 def silent(client: Client, hosts: Sequence[str], minutes: int, text: str = "") -> list[str]:
-    """Name the hosts of which no line, or none with this text, has come for some minutes. Raises Failed."""
-    wanted: list[dict[str, Any]] = [{"range": {"@timestamp": {"gte": f"now-{minutes}m"}}}]
-    wanted += [{"match_phrase": {"message": text}}] if text else []
+    """Return the hosts that sent no log record, or none with this text, in the last minutes. Raises Failed."""
+    filters: list[dict[str, Any]] = [{"range": {"@timestamp": {"gte": f"now-{minutes}m"}}}]
+    filters += [{"match_phrase": {"message": text}}] if text else []
     body = {
         "size": 0,
-        "query": {"bool": {"filter": wanted}},
+        "query": {"bool": {"filter": filters}},
         "aggs": {"hosts": {"terms": {"field": "host", "size": MOST}}},
     }
-    found = _search(client, body)
-    heard: Iterable[Mapping[str, Any]] = found.get("aggregations", {}).get("hosts", {}).get("buckets", ())
-    return sorted(set(hosts) - {str(one["key"]) for one in heard})
+    response = _search(client, body)
+    buckets: Iterable[Mapping[str, Any]] = response.get("aggregations", {}).get("hosts", {}).get("buckets", ())
+    return sorted(set(hosts) - {str(bucket["key"]) for bucket in buckets})

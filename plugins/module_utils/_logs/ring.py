@@ -1,9 +1,9 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Loki's ingester ring: reading it, and taking a member out.
+"""Loki's ingester ring: read its state and remove a member.
 
-Only this ring keeps a dead member for ever. Those of the distributor, compactor and scheduler drop it by themselves.
+Only this ring keeps a dead member indefinitely. The distributor, compactor and scheduler rings drop it automatically.
 """
 
 from __future__ import annotations
@@ -22,10 +22,10 @@ _SHUTDOWN = "/ingester/shutdown?flush=true&terminate=false"
 
 
 class Ring:
-    """The ring, as the members that stay report it. `members` maps the inventory's names to base URLs."""
+    """The ring as reported by the remaining members. `members` maps inventory names to base URLs."""
 
     def __init__(self, given: Mapping[str, Any], clock: Clock = REAL) -> None:
-        """Take the module's options. Raises Failed if no member would stay."""
+        """Initialize from the module's options. Raises Failed if no member would remain."""
         self.members: Mapping[str, str] = given["members"]
         self.leaving: str = given["name"] or ""
         self.clock = clock
@@ -54,7 +54,7 @@ class Ring:
         ]
 
     def remove(self, timeout: float, *, check: bool = False) -> bool:
-        """Take the leaving member out, and return whether the ring listed it. Raises Failed.
+        """Remove the leaving member, and return whether it was in the ring. Raises Failed.
 
         A running member flushes its logs and then unregisters itself, within timeout seconds. A dead one is forgotten.
         """
@@ -89,20 +89,20 @@ class Ring:
         return True
 
     def _flush(self, timeout: float) -> None:
-        # The ring decides, whatever the answer: Loki unregisters after the flush, and rejects a second request.
-        answer = self._post(self.members[self.leaving], _SHUTDOWN)
+        # Trust the ring, not the response: Loki unregisters after the flush, and rejects a second request.
+        error_suffix = self._post(self.members[self.leaving], _SHUTDOWN)
         if until(self._state, timeout, 1, self.clock):
             raise Failed(
-                f"{self.leaving} has not flushed its logs and left the ring within {timeout:g} s{answer}. "
+                f"{self.leaving} has not flushed its logs and left the ring within {timeout:g} s{error_suffix}. "
                 "Check that it can write to loki_storage, then rerun"
             )
 
     def _forget(self) -> None:
         if until(lambda: "" if (state := self._state()) == "UNHEALTHY" else state, HEARTBEAT, 1, self.clock):
             raise Failed(f"{self.leaving} still sends heartbeats and would rejoin the ring. Stop Loki there first")
-        answer = self._post(self._read()[0], f"/ring?{urlencode({'forget': self.leaving})}")
+        error_suffix = self._post(self._read()[0], f"/ring?{urlencode({'forget': self.leaving})}")
         if until(self._state, 30, 1, self.clock):
-            raise Failed(f"the ring still lists {self.leaving}{answer}")
+            raise Failed(f"the ring still lists {self.leaving}{error_suffix}")
 
     def _post(self, url: str, path: str) -> str:
         """Send a request once, and return its error as a suffix for a message."""

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Which declared log files the collector cannot see from inside the mount namespace of its unit."""
+"""Detection of declared log files that are not visible in the mount namespace of the collector's unit."""
 
 from __future__ import annotations
 
@@ -23,27 +23,27 @@ def matches(pattern: str) -> list[str]:
     choice = re.search(r"\{([^{}]*)\}", pattern)
     if choice:
         before, after = pattern[: choice.start()], pattern[choice.end() :]
-        return sorted({name for one in choice[1].split(",") for name in matches(before + one + after)})
+        return sorted({name for alternative in choice[1].split(",") for name in matches(before + alternative + after)})
     names = glob.glob(pattern, recursive=True)  # noqa: PTH207 - Path.glob takes no absolute pattern
     return sorted(name for name in names if name.isprintable() and Path(name).is_file())
 
 
 def inodes(paths: Sequence[str], pid: str = "") -> dict[str, str]:
     """Return device and inode of the paths that exist, as the host or a process sees them. Raises Failed."""
-    # Below /proc/PID/root an absolute link would lead back to the host's files.
+    # Under /proc/PID/root, an absolute symlink would resolve to the host's files.
     enter = ["nsenter", "--target", pid, "--mount", "--"] if pid else []
     stat = ["xargs", "-0", "-r", "stat", "--dereference", "--format=%d:%i %n", "--"]
-    done = run([*enter, *stat], stdin="\0".join(paths), timeout=60, check=False)
-    if done.status not in (0, 123):  # 123: stat did not find every path
-        raise Failed(f"cannot list the files that the collector sees: {done.err.strip()[-300:]}")
-    return {name: inode for inode, _, name in (line.partition(" ") for line in done.out.splitlines())}
+    result = run([*enter, *stat], stdin="\0".join(paths), timeout=60, check=False)
+    if result.status not in (0, 123):  # 123: stat did not find every path
+        raise Failed(f"cannot list the files that the collector sees: {result.err.strip()[-300:]}")
+    return {name: inode for inode, _, name in (line.partition(" ") for line in result.out.splitlines())}
 
 
 def explain(pattern: str, path: str) -> str:
-    """Say why a path of a pattern is hidden, and what to do."""
+    """Explain why a path that matches a pattern is hidden, and how to fix it."""
     target = str(Path(path).resolve())
     if target != str(Path(path)):
-        cause = f"a symbolic link leads to {target}, outside the collector's sandbox. Declare the real path"
+        cause = f"a symbolic link points to {target}, outside the collector's sandbox. Declare the real path"
     else:
         cause = "it was created or replaced after the collector started. Restart holdfast-collector.service"
     return f"{pattern}: the collector cannot see {path}: {cause}"
@@ -54,7 +54,7 @@ def hidden(patterns: Sequence[str], pid: str) -> list[str]:
     paths: Mapping[str, list[str]] = {pattern: [directory(pattern), *matches(pattern)] for pattern in patterns}
     names = sorted({name for group in paths.values() for name in group})
     before, inside, after = inodes(names), inodes(names, pid), inodes(names)
-    # A file that was rotated meanwhile proves nothing.
+    # Ignore files that were rotated during the check.
     unseen = {name for name, inode in before.items() if after.get(name) == inode != inside.get(name)}
     first = {pattern: next((name for name in group if name in unseen), "") for pattern, group in paths.items()}
     return [explain(pattern, name) for pattern, name in first.items() if name]

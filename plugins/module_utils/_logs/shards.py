@@ -19,8 +19,8 @@ _LIMIT = "cluster.max_shards_per_node"
 def set_replicas(client: Client, names: Sequence[str], replicas: int) -> None:
     """Set the replica count of existing indices. Raises Failed."""
     for start in range(0, len(names), _BATCH):
-        where = f"/{','.join(names[start : start + _BATCH])}/_settings?ignore_unavailable=true"
-        insist(client, where, "PUT", {"index.number_of_replicas": replicas})
+        path = f"/{','.join(names[start : start + _BATCH])}/_settings?ignore_unavailable=true"
+        insist(client, path, "PUT", {"index.number_of_replicas": replicas})
 
 
 def needed(keep: Mapping[str, int], replicas: int) -> int:
@@ -34,7 +34,7 @@ def capacity(per_node: int, nodes: int, zones: int) -> int:
 
 
 def shortage(client: Client, indices: Sequence[Index], wanted: int, zones: int) -> str:
-    """Return a warning if `wanted` shards do not fit beside those of other indices, else nothing. Raises Failed."""
+    """Return a warning if the required shards and those of other indices exceed the limit, or "". Raises Failed."""
     health = read(client, "/_cluster/health")
     settings = read(client, "/_cluster/settings?include_defaults=true&flat_settings=true")
     per_node = next(

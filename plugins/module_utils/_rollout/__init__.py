@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""One host's part in a rolling reboot, a rolling restart or a switchover."""
+"""Host-side steps of a rolling reboot, a rolling restart or a switchover."""
 
 from __future__ import annotations

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The guards of all members of one host, taken together: the host goes down only if every cluster can spare it."""
+"""The combined guards of a host's members: the host goes down only if every cluster can tolerate the loss."""
 
 from __future__ import annotations
 
@@ -27,17 +27,17 @@ class Guarded:
 
 
 def guarded(members: Sequence[Mapping[str, Any]]) -> list[Guarded]:
-    """Return the members that have a guard, in the order given: each service after those that it needs."""
+    """Return the members that have a guard, in input order: each service after its dependencies."""
     return [
-        Guarded(one["service"], given["name"], guard_options.adapter(given), guard_options.lock(given))
-        for one in members
-        if (given := one["guard"])
+        Guarded(member["service"], options["name"], guard_options.adapter(options), guard_options.lock(options))
+        for member in members
+        if (options := member["guard"])
     ]
 
 
 @contextmanager
 def _of(member: Guarded) -> Iterator[None]:
-    """Put the service's name in front of an error."""
+    """Prefix errors with the service name."""
     try:
         yield
     except Failed as error:
@@ -45,66 +45,66 @@ def _of(member: Guarded) -> Iterator[None]:
 
 
 def wait_until_spared(members: Sequence[Guarded], seconds: float, clock: Clock = REAL) -> None:
-    """Wait until every cluster could spare its member. Takes no lock. Raises Failed with all reasons."""
+    """Wait until every cluster can tolerate losing its member. Takes no lock. Raises Failed with all reasons."""
 
     def reasons() -> list[str]:
-        found = {one.service: guard.foresee(one.adapter, one.lock, one.name) for one in members}
-        return [f"{service}: {'; '.join(why)}" for service, why in found.items() if why]
+        objections = {member.service: guard.foresee(member.adapter, member.lock, member.name) for member in members}
+        return [f"{service}: {'; '.join(why)}" for service, why in objections.items() if why]
 
-    if left := until(reasons, seconds, 2, clock):
-        raise Failed("\n".join(left))
+    if remaining := until(reasons, seconds, 2, clock):
+        raise Failed("\n".join(remaining))
 
 
 def take_down(
     members: Sequence[Guarded], act: Callable[[], None], seconds: float, clock: Clock = REAL
 ) -> dict[str, str]:
-    """Take all locks, ask all clusters, move the leaders away, and call act. Returns the new leaders by service.
+    """Acquire all locks, check all guards, switch leaders over, and call act. Return the new leaders by service.
 
-    The locks are left to expire: by then the other members see this one as down, and refuse for that reason.
-    Raises Failed; act was not called then.
+    The locks are left to expire: by then the other members see this one as down, and their guards refuse to stop them.
+    Raises Failed, in which case act was not called.
     """
-    running = [one for one in members if not one.adapter.load().down(one.name)]
+    running = [member for member in members if not member.adapter.load().down(member.name)]
     moved = {}
     with ExitStack() as stack:
-        for one in running:  # every controller takes them in this order, so two cannot deadlock
-            with _of(one):
-                guard.turn(one.adapter, stack.enter_context(one.lock), one.name, clock)
-        for one in running:
-            with _of(one):
-                guard.ask(one.adapter, one.lock, one.name, clock, seconds)
-        for one in reversed(running):  # etcd last: the others use it for their own switchover
-            with _of(one):
-                state = guard.ask(one.adapter, one.lock, one.name, clock, seconds)
-                moved[one.service] = guard.hand_over(one.adapter, one.lock, one.name, state, clock)[1]
-        for one in running:
-            with _of(one):
-                guard.ask(one.adapter, one.lock, one.name, clock, seconds)  # the switchovers took time
-                if isinstance(one.adapter, guard.Preparing):
-                    one.adapter.prepare(one.name)
-        for one in running:
-            with _of(one):
-                one.lock.insist()
+        for member in running:  # every controller takes them in this order, so two cannot deadlock
+            with _of(member):
+                guard.turn(member.adapter, stack.enter_context(member.lock), member.name, clock)
+        for member in running:
+            with _of(member):
+                guard.ask(member.adapter, member.lock, member.name, clock, seconds)
+        for member in reversed(running):  # etcd last: the others use it for their own switchover
+            with _of(member):
+                state = guard.ask(member.adapter, member.lock, member.name, clock, seconds)
+                moved[member.service] = guard.hand_over(member.adapter, member.lock, member.name, state, clock)[1]
+        for member in running:
+            with _of(member):
+                guard.ask(member.adapter, member.lock, member.name, clock, seconds)  # the switchovers took time
+                if isinstance(member.adapter, guard.Preparing):
+                    member.adapter.prepare(member.name)
+        for member in running:
+            with _of(member):
+                member.lock.insist()
         act()
-        for one in running:
-            one.lock.leave()
+        for member in running:
+            member.lock.leave()
     return {service: leader for service, leader in moved.items() if leader}
 
 
 def unsynced(members: Sequence[Guarded]) -> list[str]:
-    """Return what the members still lack to be back in their clusters."""
-    found = []
-    for one in members:
+    """Return the reasons why the members have not yet rejoined their clusters."""
+    reasons = []
+    for member in members:
         try:
-            state = one.adapter.load()
-            found += [f"{one.service}: {reason}" for reason in state.missing(one.name, state)]
+            state = member.adapter.load()
+            reasons += [f"{member.service}: {reason}" for reason in state.missing(member.name, state)]
         except Failed as error:  # a server that has just started may refuse a valid login
-            found.append(f"{one.service}: {error}")
-    return found
+            reasons.append(f"{member.service}: {error}")
+    return reasons
 
 
 def resume(members: Sequence[Guarded]) -> None:
     """Undo the preparations of take_down. Raises Failed."""
-    for one in members:
-        if isinstance(one.adapter, guard.Preparing):
-            with _of(one):
-                one.adapter.resume()
+    for member in members:
+        if isinstance(member.adapter, guard.Preparing):
+            with _of(member):
+                member.adapter.resume()

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What a host remembers of an unfinished rolling operation, so that any controller can resume it."""
+"""A host's journal of unfinished rolling operations, which allows any controller to resume them."""
 
 from __future__ import annotations
 
@@ -17,22 +17,22 @@ DIRECTORY = Path("/var/lib/holdfast/rollout")
 
 
 def boot_id() -> str:
-    """Return the identifier that the kernel draws at each boot."""
+    """Return the random ID that the kernel generates at each boot."""
     return Path("/proc/sys/kernel/random/boot_id").read_text(encoding="utf-8").strip()
 
 
 def read(directory: Path = DIRECTORY) -> dict[str, dict[str, Any]]:
     """Return the entries by operation, such as `reboot` or `restart-redis`.
 
-    An entry has `selection` and `since` (epoch). From the host's turn on it has `healthy`, the services that have to
-    be healthy again. `done` tells that the host has rebooted or its member has restarted.
+    An entry has `selection` and `since` (epoch). Once the host's turn starts it also has `healthy`, the services that
+    must become healthy again. `done` means that the host has rebooted or its member has restarted.
     """
-    found = {}
+    entries = {}
     for path in directory.glob("*.json"):
         with suppress(OSError, ValueError):
             entry = json.loads(path.read_text(encoding="utf-8"))
-            found[path.stem] = {**entry, "done": entry.get("done") or entry.get("boot_id") not in (None, boot_id())}
-    return found
+            entries[path.stem] = {**entry, "done": entry.get("done") or entry.get("boot_id") not in (None, boot_id())}
+    return entries
 
 
 def write(name: str, entry: Mapping[str, Any], directory: Path = DIRECTORY) -> None:
@@ -47,5 +47,5 @@ def update(name: str, **changes: Any) -> None:
 
 
 def remove(name: str, directory: Path = DIRECTORY) -> None:
-    """End an operation on this host."""
+    """Remove an operation's entry from this host's journal."""
     (directory / f"{name}.json").unlink(missing_ok=True)

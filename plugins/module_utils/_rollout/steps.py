@@ -17,93 +17,98 @@ from ansible_collections.holdfast.platform.plugins.module_utils._status import m
 
 Given = Mapping[str, Any]
 Result = dict[str, Any]
-#: Seconds from the order to reboot until it begins, in which the module returns its result.
+#: Seconds between scheduling the reboot and its start, so that the module can return its result.
 DELAY = 2
-#: Seconds for a member's response while it recovers.
+#: Response timeout for a recovering member, in seconds.
 RESPONSE = 20
 
 
-def _enqueue(given: Given) -> Result:
-    journal.write(given["name"], given["entry"])
+def _enqueue(params: Given) -> Result:
+    journal.write(params["name"], params["entry"])
     return {}
 
 
-def _check(given: Given) -> Result:
-    alone.check_held([unit for one in given["members"] for unit in one["units"]])
-    host.wait_until_spared(host.guarded(given["members"]), given["timeout"])
+def _check(params: Given) -> Result:
+    alone.check_held([unit for entry in params["members"] for unit in entry["units"]])
+    host.wait_until_spared(host.guarded(params["members"]), params["timeout"])
     return {}
 
 
-def _reboot(given: Given) -> Result:
-    guarded = host.guarded(given["members"])
+def _reboot(params: Given) -> Result:
+    guarded = host.guarded(params["members"])
 
     def schedule() -> None:
-        journal.update(given["name"], healthy=given["healthy"], boot_id=journal.boot_id())
+        journal.update(params["name"], healthy=params["healthy"], boot_id=journal.boot_id())
         run(["systemd-run", f"--on-active={DELAY}", "--timer-property=AccuracySec=100ms", "systemctl", "reboot"])
 
-    return {"changed": True, "leaders": host.take_down(guarded, schedule, given["timeout"])}
+    return {"changed": True, "leaders": host.take_down(guarded, schedule, params["timeout"])}
 
 
-def _restart(given: Given) -> Result:
-    (own,) = given["members"]
-    units = [unit.name for unit in members.units_of([own])[own["service"]]]
+def _restart(params: Given) -> Result:
+    (entry,) = params["members"]
+    units = [unit.name for unit in members.units_of([entry])[entry["service"]]]
     if not units:
-        raise Failed(f"{own['service']}.service does not exist; name the service's `units` in its descriptor")
+        raise Failed(f"{entry['service']}.service does not exist; set `units` in the service's descriptor")
 
     def restart() -> None:
         for unit in units:
-            member.carry_out(member.Step("restart", unit), given["timeout"])
+            member.carry_out(member.Step("restart", unit), params["timeout"])
 
     leaders = {}
-    if guarded := host.guarded([own]):
-        (one,) = guarded
-        if successor := guard.stop(one.adapter, one.lock, guard.Stop(one.name, timeout=given["timeout"]), restart):
-            leaders[one.service] = successor
+    if guarded := host.guarded([entry]):
+        (guarded_member,) = guarded
+        if successor := guard.stop(
+            guarded_member.adapter,
+            guarded_member.lock,
+            guard.Stop(guarded_member.name, timeout=params["timeout"]),
+            restart,
+        ):
+            leaders[guarded_member.service] = successor
     else:
         restart()
-    journal.update(given["name"], healthy=given["healthy"], done=True)
+    journal.update(params["name"], healthy=params["healthy"], done=True)
     return {"changed": True, "leaders": leaders}
 
 
-def _switchover(given: Given) -> Result:
-    (one,) = host.guarded(given["members"])
-    names = list(given["members"][0]["guard"]["members"])
+def _switchover(params: Given) -> Result:
+    (guarded_member,) = host.guarded(params["members"])
+    names = list(params["members"][0]["guard"]["members"])
     try:
-        old, new = switchover.perform(one.adapter, one.lock, names, given["target"])
+        old, new = switchover.perform(guarded_member.adapter, guarded_member.lock, names, params["target"])
     except Failed as error:
-        raise Failed(f"switchover of {one.service}: {error}") from error
-    return {"changed": old != new, "leaders": {one.service: new}}
+        raise Failed(f"switchover of {guarded_member.service}: {error}") from error
+    return {"changed": old != new, "leaders": {guarded_member.service: new}}
 
 
-def _recover(given: Given) -> Result:
-    guarded = host.guarded(given["members"])
-    healthy = journal.read().get(given["name"], {}).get("healthy", ())
+def _recover(params: Given) -> Result:
+    guarded = host.guarded(params["members"])
+    healthy = journal.read().get(params["name"], {}).get("healthy", ())
 
     def problems() -> list[str]:
-        reports = members.check(given["members"], RESPONSE)
+        reports = members.check(params["members"], RESPONSE)
         return [
             f"{service}: {'; '.join(report.problems)}"
             for service, report in reports.items()
             if not report.serving or (report.problems and service in healthy)
         ]
 
-    reasons = until(lambda: host.unsynced(guarded), given["timeout"], 2)
+    reasons = until(lambda: host.unsynced(guarded), params["timeout"], 2)
     host.resume(guarded)
-    if reasons := reasons or until(problems, given["timeout"], 2):
-        raise Failed("\n".join([f"not recovered after {given['timeout']} s:", *reasons]))
-    for one in guarded:
-        with suppress(Failed):  # the lock of before the reboot also expires by itself
-            one.lock.release()
+    if reasons := reasons or until(problems, params["timeout"], 2):
+        raise Failed("\n".join([f"not recovered after {params['timeout']} s:", *reasons]))
+    for guarded_member in guarded:
+        with suppress(Failed):  # the lock acquired before the reboot also expires on its own
+            guarded_member.lock.release()
     return {}
 
 
-def _abort(given: Given) -> Result:
-    host.resume(host.guarded(given["members"]))
+def _abort(params: Given) -> Result:
+    host.resume(host.guarded(params["members"]))
     return {}
 
 
-def _finish(given: Given) -> Result:
-    journal.remove(given["name"])
+def _finish(params: Given) -> Result:
+    journal.remove(params["name"])
     return {}
 
 

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A planned change of a cluster's leader, under its lock."""
+"""Switchover: a planned leader change under the cluster lock."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ class Electing(Protocol):
     """An adapter whose cluster elects the new leader itself, and can only be given a preference."""
 
     def preferring(self, name: str) -> AbstractContextManager[None]:
-        """Make the member the first choice for the time of the context."""
+        """Make the member the preferred candidate for the duration of the context."""
 
 
 @runtime_checkable
@@ -28,26 +28,26 @@ class Sharded(Protocol):
     """The state of a cluster with one leader per shard."""
 
     def leader_of(self, name: str) -> str:
-        """Name the leader of the member's shard; empty when there is none."""
+        """Return the leader of the member's shard, or an empty string if there is none."""
 
 
 def choose(state: guard.State, members: Sequence[str], target: str) -> tuple[str, str]:
-    """Return the current leader and the next one; both are target when it leads already. Raises Failed.
+    """Return the current leader and the next one. Both are target if it is already the leader. Raises Failed.
 
-    Other members may be down: a switchover stops no member, and may be the way off a failing host.
+    Other members may be down: a switchover stops no member, and may be needed to evacuate a failing host.
     """
     leaders = [name for name in members if state.leads(name)]
     if target in leaders:
         return target, target
     if isinstance(state, Sharded):
         if not target:
-            raise Failed("each shard has its own primary, so name the replica to promote (--to, switchover_to)")
+            raise Failed("each shard has its own primary, so specify the replica to promote (--to, switchover_to)")
         leaders = [name for name in leaders if name == state.leader_of(target)]
     if len(leaders) != 1:
         raise Failed(f"the cluster has {len(leaders) or 'no'} leaders")
     (leader,) = leaders
     if not (successor := state.successor(leader)):
-        raise Failed(f"no member can take over from {leader}, or this version cannot transfer its leadership")
+        raise Failed(f"no member can replace {leader} as leader, or this version does not support leadership transfer")
     if reasons := state.missing(target or successor, state):
         raise Failed(f"{target or successor} cannot become the leader: {'; '.join(reasons)}")
     return leader, target or successor
@@ -56,14 +56,14 @@ def choose(state: guard.State, members: Sequence[str], target: str) -> tuple[str
 def perform(
     adapter: guard.Adapter, lock: Lock, members: Sequence[str], target: str, clock: Clock = REAL
 ) -> tuple[str, str]:
-    """Move the leadership, and wait until the old leader is in sync. Returns the old and the new leader.
+    """Transfer leadership, and wait until the old leader is in sync. Return the old and the new leader.
 
     Raises Failed.
     """
     with lock:
         lock.announce()
         if holder := until(lambda: str(lock.take() or ""), lock.patience, 1, clock):
-            raise Failed(f"another controller is at work: {holder}")
+            raise Failed(f"another controller holds the lock: {holder}")
         state = adapter.load()
         old, new = choose(state, members, target)
         if old == new:

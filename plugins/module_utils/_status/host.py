@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Backups, certificates and the need for a reboot, from this host's own files."""
+"""Backup results, certificate expiry and pending reboots, read from this host's own files."""
 
 from __future__ import annotations
 
@@ -28,36 +28,40 @@ def parse_backups(text: str) -> list[dict[str, Any]]:
         {
             "service": service,
             "repository": repository,
-            "succeeded": one.get("finished_timestamp_seconds", one.get("time_seconds") if one.get("success") else None),
-            "ok": bool(one.get("success")),
-            "interval": one.get("interval_seconds"),
+            "succeeded": sample.get(
+                "finished_timestamp_seconds", sample.get("time_seconds") if sample.get("success") else None
+            ),
+            "ok": bool(sample.get("success")),
+            "interval": sample.get("interval_seconds"),
         }
-        for (service, repository), one in samples.items()
+        for (service, repository), sample in samples.items()
     ]
 
 
 def backups(state: Path = Path("/var/lib/holdfast")) -> list[dict[str, Any]]:
     """Return the last backup attempts that ran on this host, each with the time at which it was recorded."""
-    found = []
+    attempts = []
     for path in sorted(state.glob("*backup/metrics/*.prom")):
         with suppress(OSError):
             recorded = path.stat().st_mtime
-            found += [{**one, "recorded": recorded} for one in parse_backups(path.read_text(encoding="utf-8"))]
-    return found
+            attempts += [
+                {**attempt, "recorded": recorded} for attempt in parse_backups(path.read_text(encoding="utf-8"))
+            ]
+    return attempts
 
 
 def certificates(members: Iterable[Mapping[str, Any]], pki: Path = Path("/etc/holdfast/pki")) -> dict[str, float]:
     """Return when each service's first certificate expires (epoch); 0 for a certificate that cannot be read.
 
-    A service that keeps its certificate elsewhere names it in its guard.
+    A service that stores its certificate elsewhere specifies the path in its guard.
     """
-    found: dict[str, float] = {}
+    by_service: dict[str, float] = {}
     for member in members:
         paths = {path for path in (pki / member["service"]).glob("*.crt") if path.name != "ca.crt"}
         paths |= {Path(member["guard"]["access"]["certificate"])} if member["guard"] else set()
         if expiries := [_expiry(path) for path in paths if path.exists()]:
-            found[member["service"]] = min(expiries)
-    return found
+            by_service[member["service"]] = min(expiries)
+    return by_service
 
 
 def _expiry(certificate: Path) -> float:
@@ -71,7 +75,7 @@ def reboot_reason(root: Path = Path("/"), running: str = os.uname().release) -> 
     """Return why the host needs a reboot; empty when it does not.
 
     Debian writes `reboot-required` only where unattended-upgrades is installed, so the kernels are checked as well. A
-    kernel that was already there at boot was passed over on purpose, and another reboot would not select it.
+    kernel that was already installed at boot was skipped on purpose, and another reboot would not select it.
     """
     if (root / "run/reboot-required").exists():
         listed = root / "run/reboot-required.pkgs"

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Check the members that run on this host, all at once and within a deadline."""
+"""Parallel health checks of the members on this host, within a deadline."""
 
 from __future__ import annotations
 
@@ -56,54 +56,54 @@ def unit_problem(unit: member.Unit) -> str:
     return "" if unit.runs and unit.active != "activating" else f"{unit.name} is {unit.active}"
 
 
-def _query(given: Given) -> Report:
-    """Ask the member itself: through its service's own code, or else through the descriptor's endpoints."""
-    kind = given["guard"]["kind"] if given["guard"] else ""
+def _query(spec: Given) -> Report:
+    """Query the member with its service-specific check, or else through the descriptor's endpoints."""
+    kind = spec["guard"]["kind"] if spec["guard"] else ""
     if kind in statuses.KINDS:
-        report: Report = statuses.get(kind)(given["guard"], given["service"])
+        report: Report = statuses.get(kind)(spec["guard"], spec["service"])
         return report
-    if given["probe"] and (reason := member.ask(member.Ready(**given["probe"]))):
+    if spec["probe"] and (reason := member.ask(member.Ready(**spec["probe"]))):
         return down(reason)
-    if given["leader"]:
-        leads = not member.ask(member.Ready(**given["leader"]))
-        return Report(role="leader" if leads else "follower", leader=leads)
+    if spec["leader"]:
+        is_leader = not member.ask(member.Ready(**spec["leader"]))
+        return Report(role="leader" if is_leader else "follower", leader=is_leader)
     return Report()
 
 
-def _check(given: Given, units: Sequence[member.Unit]) -> Report:
+def _check(spec: Given, units: Sequence[member.Unit]) -> Report:
     problems = [unit_problem(unit) for unit in units]
     if problems and problems[0]:
         return down(problems[0])
-    report = _query(given)
+    report = _query(spec)
     return replace(report, problems=[*report.problems, *filter(None, problems)])
 
 
 def _parallel(checks: Mapping[str, Callable[[], Report]], seconds: float) -> dict[str, Report]:
     """Run the checks in daemon threads: one that hangs must not keep the module from exiting."""
-    found = {name: down(f"no response within {seconds:g} s") for name in checks}
+    reports = {name: down(f"no response within {seconds:g} s") for name in checks}
 
     def work(name: str) -> None:
         try:
-            found[name] = checks[name]()
+            reports[name] = checks[name]()
         except Exception as error:  # noqa: BLE001 - one service's unexpected response must not hide the others
-            found[name] = down(error)
+            reports[name] = down(error)
 
     threads = [threading.Thread(target=work, args=(name,), daemon=True) for name in checks]
-    end = time.monotonic() + seconds
+    deadline = time.monotonic() + seconds
     for thread in threads:
         thread.start()
     for thread in threads:
-        thread.join(max(0, end - time.monotonic()))
-    return dict(found)
+        thread.join(max(0, deadline - time.monotonic()))
+    return dict(reports)
 
 
 def units_of(members: Sequence[Given]) -> dict[str, list[member.Unit]]:
     """Return the units that should run, by service. Raises Failed when systemd does not respond."""
-    names = sorted({name for given in members for name in given["units"]})
-    known = {unit.name: unit for unit in member.read_units(names)}
+    names = sorted({name for spec in members for name in spec["units"]})
+    by_name = {unit.name: unit for unit in member.read_units(names)}
     return {
-        given["service"]: expected([known[name] for name in given["units"]], optional=given["optional"])
-        for given in members
+        spec["service"]: expected([by_name[name] for name in spec["units"]], optional=spec["optional"])
+        for spec in members
     }
 
 
@@ -111,8 +111,8 @@ def check(members: Sequence[Given], seconds: float) -> dict[str, Report]:
     """Return a report for each service that has anything to check. Raises Failed when systemd does not respond."""
     units = units_of(members)
 
-    def checker(given: Given) -> Callable[[], Report]:
-        return lambda: _check(given, units[given["service"]])
+    def checker(spec: Given) -> Callable[[], Report]:
+        return lambda: _check(spec, units[spec["service"]])
 
     checked = [one for one in members if units[one["service"]] or one["probe"] or one["leader"] or one["guard"]]
     return _parallel({one["service"]: checker(one) for one in checked}, seconds)

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What one member reports about itself."""
+"""The status report of one member."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ class Report:
     """One member's own view.
 
     role: in the product's own term. leader: None where the service has no leader. sharded: several leaders are normal.
-    position: in the replication log. lags: of other members by name, as their leader sees them. Both count `lag_unit`.
+    position: in the replication log. lags: of other members by name, as seen by the leader. Both are in `lag_unit`.
     """
 
     serving: bool = True
@@ -30,5 +30,5 @@ class Report:
 
 
 def down(reason: object) -> Report:
-    """Return the report of a member that does not serve."""
+    """Return the report for a member that is down."""
     return Report(serving=False, problems=[str(reason)])

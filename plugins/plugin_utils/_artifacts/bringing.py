@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What the actions have in common that bring files of the mirror to a host: ask it what it lacks, bring that, go on."""
+"""Base class for actions that upload mirror files: query the host, upload the missing files, and rerun the module."""
 
 from __future__ import annotations
 
@@ -27,7 +27,7 @@ ARGUMENTS: Mapping[str, Any] = {
 
 
 class Bringing(ActionBase):  # type: ignore[misc]
-    """An action whose module gets `payload: {..., files: {sum: path}}` and answers `ask: [sum]` with what it lacks."""
+    """An action whose module takes `payload: {..., files: {checksum: path}}` and lists missing checksums in `ask`."""
 
     _supports_check_mode = True
     _supports_diff = True
@@ -35,47 +35,47 @@ class Bringing(ActionBase):  # type: ignore[misc]
 
     @abstractmethod
     def offered(
-        self, given: Mapping[str, Any], lock: artifact_lock.Lock, mirror: Path, url: str
+        self, params: Mapping[str, Any], lock: artifact_lock.Lock, mirror: Path, url: str
     ) -> tuple[dict[str, Any], dict[str, Any], dict[str, Path]]:
-        """The module's own arguments, its payload without `files`, and the mirror's files by their sums.
+        """Return the module's arguments, its payload without `files`, and the mirror's files by checksum.
 
-        :raises InvalidError: something is named that there is not.
-        :raises AnsibleActionFail: an argument has no meaning.
+        :raises InvalidError: an artifact or image name is unknown.
+        :raises AnsibleActionFail: an argument is invalid.
         """
 
     def run(self, tmp: str | None = None, task_vars: dict[str, Any] | None = None) -> dict[str, Any]:
-        """Tell the host what the mirror has; bring what it lacks, and ask again."""
+        """Run the module with the mirror's contents. If the host is missing files, upload them and run it again."""
         result: dict[str, Any] = super().run(tmp, task_vars)
-        _, given = self.validate_argument_spec(dict(self.arguments))
-        url = given["url"] or ""
+        _, params = self.validate_argument_spec(dict(self.arguments))
+        url = params["url"] or ""
         if url and not re.match(r"https?://", url):
-            raise AnsibleActionFail(f"url ({url}): must begin with http:// or https://")
-        mirror = artifacts_mirror.default(given["directory"])
+            raise AnsibleActionFail(f"url ({url}): must start with http:// or https://")
+        mirror = artifacts_mirror.default(params["directory"])
         try:
-            lock = artifact_lock.load(given["lock"])
-            arguments, payload, files = self.offered(given, lock, mirror, url)
+            lock = artifact_lock.load(params["lock"])
+            arguments, payload, files = self.offered(params, lock, mirror, url)
         except InvalidError as error:
             raise AnsibleActionFail(str(error)) from error
         try:
-            done = self._ask(arguments, payload, {}, task_vars)
-            if done.get("ask") and not self._task.check_mode and not done.get("failed"):
-                brought = {digest: self._bring(files[digest], digest) for digest in done["ask"]}
-                done = self._ask(arguments, payload, brought, task_vars)
-                result["round_trips"] = 2 + len(brought)
+            module_result = self._ask(arguments, payload, {}, task_vars)
+            if module_result.get("ask") and not self._task.check_mode and not module_result.get("failed"):
+                uploaded = {digest: self._bring(files[digest], digest) for digest in module_result["ask"]}
+                module_result = self._ask(arguments, payload, uploaded, task_vars)
+                result["round_trips"] = 2 + len(uploaded)
         finally:
             self._remove_tmp_path(self._connection._shell.tmpdir)
-        done.pop("ask", None)
-        return {**result, **done}
+        module_result.pop("ask", None)
+        return {**result, **module_result}
 
     def _ask(
         self, arguments: dict[str, Any], payload: dict[str, Any], files: dict[str, str], variables: Any
     ) -> dict[str, Any]:
-        whole = {**arguments, "payload": {**payload, "files": files}}
-        done: dict[str, Any] = self._execute_module(module_args=whole, task_vars=variables)
-        return done
+        module_args = {**arguments, "payload": {**payload, "files": files}}
+        module_result: dict[str, Any] = self._execute_module(module_args=module_args, task_vars=variables)
+        return module_result
 
     def _bring(self, file: Path, digest: str) -> str:
-        """Transfer a file to where the host's half of this module may read it; the name there."""
+        """Upload a file to a location that the module can read, and return its remote path."""
         if not self._connection._shell.tmpdir:
             self._make_tmp_path()
         remote = str(self._connection._shell.join_path(self._connection._shell.tmpdir, f"{digest}.tar"))

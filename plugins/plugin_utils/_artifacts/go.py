@@ -1,11 +1,11 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Building an artifact's programs from the Go module proxy, so that two builds give the same bytes.
+"""Reproducible builds of an artifact's binaries from the Go module proxy.
 
-Each is built in a throw-away module that requires the program's own, because replacements are read in the main module
-only (https://go.dev/ref/mod#go-mod-file-replace). What is downloaded is held against the checksum database. Which Go
-builds is pinned, too: a Go of 1.21 or newer gets that one through the module proxy (https://go.dev/doc/toolchain).
+Each artifact is built in a temporary module that requires the upstream module, because `replace` directives apply only
+in the main module (https://go.dev/ref/mod#go-mod-file-replace). Downloads are verified against the checksum database.
+The toolchain is pinned too: Go 1.21 or newer downloads it through the module proxy (https://go.dev/doc/toolchain).
 """
 
 from __future__ import annotations
@@ -22,12 +22,12 @@ from ansible_collections.holdfast.platform.plugins.plugin_utils._artifacts.lock 
 
 LEAST = (1, 21)
 LIMIT = 4 * 3600.0
-"""Seconds until a build is given up; the longest takes five minutes on two idle cores."""
+"""Build timeout in seconds. The longest build takes five minutes on two idle cores."""
 _PARALLEL = re.compile(r"-p=\d+")
 
 
 def module(build: Build, artifact: Artifact) -> str:
-    """The text of the throw-away module's go.mod."""
+    """Return the go.mod of the temporary module."""
     lines = ["module example.invalid/holdfast", "", f"go {artifact.go}", ""]
     lines += [f"require {name} {artifact.fill(version)}" for name, version in build.modules.items()]
     for name, text in build.replace.items():
@@ -38,7 +38,7 @@ def module(build: Build, artifact: Artifact) -> str:
 
 
 def environment(go: str, architecture: str, given: Mapping[str, str]) -> dict[str, str]:
-    """The variables that a build depends on. Of the user's own flags only the number of parallel steps is left."""
+    """Return the build's environment variables. Of the user's GOFLAGS, only the parallelism (-p) is kept."""
     return {
         "CGO_ENABLED": "0",
         "GOOS": "linux",
@@ -49,7 +49,7 @@ def environment(go: str, architecture: str, given: Mapping[str, str]) -> dict[st
         "GOWORK": "off",
         "GOTOOLCHAIN": f"go{go}",
         "GOFLAGS": " ".join(_PARALLEL.findall(given.get("GOFLAGS", ""))),
-        # Everything is held against the checksum database, whatever is called private on this machine.
+        # Verify all modules against the checksum database, even those that this machine marks as private.
         "GOPRIVATE": "",
         "GONOSUMDB": "",
         "GONOSUMCHECK": "",
@@ -58,7 +58,7 @@ def environment(go: str, architecture: str, given: Mapping[str, str]) -> dict[st
 
 
 def command(build: Build, artifact: Artifact, packages: Sequence[str], output: str) -> list[str]:
-    """The call of `go build`, which ends with its parent; output is a directory with a slash behind it, or a file."""
+    """Return a `go build` command that dies with its parent. output: a file, or a directory with a trailing slash."""
     stamps = [f"-X={name}={artifact.fill(text)}" for name, text in build.stamps.items()]
     return [
         *[
@@ -82,51 +82,52 @@ def command(build: Build, artifact: Artifact, packages: Sequence[str], output: s
 
 
 def without(source: str, imports: Sequence[str], name: str) -> str:
-    """A Go source without some of its imports. Raises Failed when it has not all of them."""
+    """Remove imports from Go source code. Raises Failed if one of them is not found."""
     for path in imports:
-        source, found = re.subn(rf'(?m)^\s*(_ )?"{re.escape(path)}"\n', "", source)
-        if not found:
-            raise Failed(f"{name}: does not import {path}, which `omit` names; correct the lock file")
+        source, count = re.subn(rf'(?m)^\s*(_ )?"{re.escape(path)}"\n', "", source)
+        if not count:
+            raise Failed(f"{name}: does not import {path}, which is listed in `omit`; fix the lock file")
     return source
 
 
 def edited(source: str, changes: Mapping[str, str], name: str) -> str:
-    """A source with other texts in the place of some, wherever they stand. Raises Failed when one is not in it."""
+    """Replace all occurrences of strings in source code. Raises Failed if one of them is not found."""
     for old, new in changes.items():
         if old not in source:
-            raise Failed(f"{name}: does not contain `{old}`, which `edit` names; correct the lock file")
+            raise Failed(f"{name}: does not contain `{old}`, which is listed in `edit`; fix the lock file")
         source = source.replace(old, new)
     return source
 
 
 def ready(go: str) -> str:
-    """See that the pinned Go builds here; the version as `go` gives it, such as go1.26.8.
+    """Check that the pinned Go toolchain is usable, and return its version as `go` reports it, such as go1.26.8.
 
-    :raises Failed: with what to install; or the checksum database is turned off.
+    :raises Failed: the toolchain is unavailable (with installation advice), or the checksum database is disabled.
     """
-    program = shutil.which("go")
-    if program is None:
+    binary = shutil.which("go")
+    if binary is None:
         raise Failed(
-            f"no `go` in PATH, which builds artifacts: install Go {go} from go.dev/dl, or any from {_dotted(LEAST)} on "
-            f"(Debian 13: apt-get install golang-go), which gets {go} by itself through the Go module proxy"
+            f"no `go` in PATH, but building artifacts requires it: install Go {go} from go.dev/dl, or Go "
+            f"{_dotted(LEAST)} or newer (Debian 13: apt-get install golang-go), which downloads {go} automatically "
+            "through the Go module proxy"
         )
-    local = run([program, "env", "GOVERSION"], env={"GOTOOLCHAIN": "local"}).out.strip()
+    local = run([binary, "env", "GOVERSION"], env={"GOTOOLCHAIN": "local"}).out.strip()
     numbers = tuple(int(number) for number in re.findall(r"\d+", local)[:2])
     if numbers < LEAST:
         raise Failed(
-            f"{program} is {local}, too old to build artifacts, which need {go}: install that from go.dev/dl, or "
-            f"any from {_dotted(LEAST)} on, which gets {go} by itself through the Go module proxy"
+            f"{binary} is {local}, too old to build artifacts: install the required Go {go} from go.dev/dl, or Go "
+            f"{_dotted(LEAST)} or newer, which downloads {go} automatically through the Go module proxy"
         )
     try:
-        found = run([program, "env", "GOVERSION", "GOSUMDB"], env={"GOTOOLCHAIN": f"go{go}"}, proxies=True).out.split()
+        values = run([binary, "env", "GOVERSION", "GOSUMDB"], env={"GOTOOLCHAIN": f"go{go}"}, proxies=True).out.split()
     except Failed as error:
         raise Failed(
-            f"artifacts are built by Go {go}, {program} is {local} and could not get it through the Go module proxy: "
-            f"install {go} from go.dev/dl; {error}"
+            f"building artifacts requires Go {go}, but {binary} is {local} and could not download it through the Go "
+            f"module proxy: install {go} from go.dev/dl; {error}"
         ) from None
-    if found[1:] in ([], ["off"]):
-        raise Failed("GOSUMDB is off: modules would be taken unchecked; unset it (go env -u GOSUMDB)")
-    return found[0]
+    if values[1:] in ([], ["off"]):
+        raise Failed("GOSUMDB is off: modules would not be verified; unset it (go env -u GOSUMDB)")
+    return values[0]
 
 
 def _dotted(version: Sequence[int]) -> str:
@@ -134,10 +135,10 @@ def _dotted(version: Sequence[int]) -> str:
 
 
 def build(artifact: Artifact, architecture: str, work: Path, output: Path) -> None:
-    """Build all programs of an artifact into a directory; `go.mod` and `go.sum` there say of what.
+    """Build all binaries of an artifact into a directory, with a `go.mod` and `go.sum` that record their dependencies.
 
-    work is an empty directory, which is left with what Go wrote.
-    :raises Failed: with what Go said.
+    work is an empty directory. It is not cleaned up afterwards.
+    :raises Failed: with Go's error output.
     """
     recipe = artifact.recipe()
     environ = environment(artifact.go, architecture, os.environ)
@@ -152,7 +153,7 @@ def build(artifact: Artifact, architecture: str, work: Path, output: Path) -> No
         return
     (work / "go.mod").write_text(module(recipe, artifact), encoding="utf-8")
     _change(recipe, work, environ)
-    # Go names a program after its package's path; two of one name would be built one over the other.
+    # Go names a binary after its package path, so two packages with the same name would overwrite each other.
     for program, package in _renamed(packages).items():
         _run(command(recipe, artifact, [package], str(output / program)), work, environ)
     rest = [package for program, package in packages.items() if program not in _renamed(packages)]
@@ -162,14 +163,14 @@ def build(artifact: Artifact, architecture: str, work: Path, output: Path) -> No
 
 
 def _told(module: Path, output: Path) -> None:
-    """Leave beside the programs what a module needed for them. One without needs has no sums."""
+    """Copy go.mod and go.sum next to the binaries. A module without dependencies has no go.sum."""
     for name in ("go.mod", "go.sum"):
         if (module / name).exists():
             shutil.copyfile(module / name, output / name)
 
 
 def _renamed(packages: Mapping[str, str]) -> dict[str, str]:
-    """The programs that `go build` would call otherwise: by the path's last part that is no major version."""
+    """Return the binaries whose name differs from Go's default: the last path element that is not a major version."""
     return {
         program: package
         for program, package in packages.items()
@@ -178,33 +179,33 @@ def _renamed(packages: Mapping[str, str]) -> dict[str, str]:
 
 
 def _change(recipe: Build, work: Path, environ: Mapping[str, str]) -> None:
-    """Let the module use copies of others, whose sources are as `omit` and `edit` say.
+    """Replace dependencies with local copies that are patched according to `omit` and `edit`.
 
-    What is in Go's module cache is checked when it is downloaded, and can't be overlaid by `go build -overlay`.
+    Go's module cache is verified on download, and `go build -overlay` cannot replace files in it.
     """
-    copies: dict[str, Path] = {}
+    patched: dict[str, Path] = {}
     for name in dict.fromkeys([*recipe.omit, *recipe.edit]):
         owner = max((module for module in recipe.modules if name.startswith(f"{module}/")), key=len, default=None)
         if owner is None:
-            raise Failed(f"{name}: in none of the modules of the lock file's entry")
-        if owner not in copies:
+            raise Failed(f"{name}: does not belong to any module of the lock file entry")
+        if owner not in patched:
             _run(["go", "mod", "download", owner], work, environ)
             origin = _run(["go", "list", "-mod=mod", "-m", "-f={{.Dir}}", owner], work, environ).strip()
-            copies[owner] = work / f"changed-{len(copies)}"
-            shutil.copytree(origin, copies[owner], copy_function=shutil.copyfile)
-            for directory in (copies[owner], *(path for path in copies[owner].rglob("*") if path.is_dir())):
+            patched[owner] = work / f"changed-{len(patched)}"
+            shutil.copytree(origin, patched[owner], copy_function=shutil.copyfile)
+            for directory in (patched[owner], *(path for path in patched[owner].rglob("*") if path.is_dir())):
                 directory.chmod(0o755)  # the module cache is read-only
-        source = copies[owner] / name.removeprefix(f"{owner}/")
+        source = patched[owner] / name.removeprefix(f"{owner}/")
         if not source.is_file():
-            raise Failed(f"{name}: no such file in this version of {owner}; correct the lock file")
+            raise Failed(f"{name}: no such file in this version of {owner}; fix the lock file")
         text = without(source.read_text(encoding="utf-8"), recipe.omit.get(name, ()), name)
         source.write_text(edited(text, recipe.edit.get(name, {}), name), encoding="utf-8")
     with (work / "go.mod").open("a", encoding="utf-8") as file:
-        file.writelines(f"replace {owner} => ./{copy.name}\n" for owner, copy in copies.items())
+        file.writelines(f"replace {owner} => ./{copy.name}\n" for owner, copy in patched.items())
 
 
 def _run(argv: Sequence[str], directory: Path, environ: Mapping[str, str]) -> str:
-    """Run Go in a directory; what it printed. Raises Failed with what it said."""
+    """Run Go in a directory and return its stdout. Raises Failed with its error output."""
     with subprocess.Popen(  # noqa: S603 -- argv lists only, no shell
         argv,
         cwd=directory,
@@ -221,6 +222,6 @@ def _run(argv: Sequence[str], directory: Path, environ: Mapping[str, str]) -> st
             process.terminate()
             raise
     if process.returncode:
-        told = "\n".join(line for line in err.strip().splitlines() if not line.startswith("go: downloading"))
-        raise Failed(f"{' '.join(argv[argv.index('go') :][:2])}: exit status {process.returncode}: {told[-2000:]}")
+        errors = "\n".join(line for line in err.strip().splitlines() if not line.startswith("go: downloading"))
+        raise Failed(f"{' '.join(argv[argv.index('go') :][:2])}: exit status {process.returncode}: {errors[-2000:]}")
     return out

@@ -1,10 +1,10 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Archives of programs, and of container images, written without a registry and without a container engine.
+"""Archives of binaries and container images, written without a registry or a container engine.
 
-The same input gives the same bytes: entries are sorted, belong to root, and are of the first second of 1970. An image
-is one that `docker load` and `ctr images import` read, with a layer for its base and one for its programs
+The output is reproducible: entries are sorted, owned by root, and timestamped at the Unix epoch. Image archives can be
+read by `docker load` and `ctr images import`, and have one base layer and one layer for the binaries
 (https://github.com/moby/docker-image-spec/blob/main/spec.md).
 """
 
@@ -27,7 +27,7 @@ TEMPORARY = "tmp"
 
 @dataclass(frozen=True)
 class Content:
-    """An image: programs by name, links by absolute path, and the archive of a root directory below them."""
+    """An image's contents: binaries by name, symlinks by absolute path, and an optional root filesystem archive."""
 
     reference: str
     architecture: str
@@ -38,35 +38,35 @@ class Content:
 
 
 def opened(target: Path | IO[bytes]) -> tarfile.TarFile:
-    """An archive to write to, in the one format."""
+    """Open an archive for writing, always in GNU format."""
     if isinstance(target, Path):
         return tarfile.open(target, "w", format=tarfile.GNU_FORMAT)
     return tarfile.open(fileobj=target, mode="w", format=tarfile.GNU_FORMAT)
 
 
 def archive(programs: Mapping[str, Path], target: Path) -> None:
-    """Write the archive from which hosts install programs."""
+    """Write the archive from which hosts install binaries."""
     with opened(target) as output:
         for name in sorted(programs):
             _program(output, name, programs[name])
 
 
 def write(target: Path, content: Content) -> str:
-    """Write an image's archive, and return the image's id: by that an engine, or CRI, tells what it has.
+    """Write an image archive and return the image ID, by which container engines and the CRI identify the image.
 
-    Needs as much room beside it again, for a time.
+    Temporarily needs the same amount of disk space again, next to the target.
     """
     layers = [content.base] if content.base else []
-    own = target.with_name(f".{target.name}.layer")
+    top_layer = target.with_name(f".{target.name}.layer")
     try:
-        with opened(own) as output:
+        with opened(top_layer) as output:
             _own_layer(output, content)
-        layers.append(own)
-        sums = [sha256(layer) for layer in layers]
-        config = _config(content, sums)
-        identity = hashlib.sha256(config).hexdigest()
-        name = f"{identity}.json"
-        files = [f"{digest}.tar" for digest in sums]
+        layers.append(top_layer)
+        digests = [sha256(layer) for layer in layers]
+        config = _config(content, digests)
+        image_id = hashlib.sha256(config).hexdigest()
+        name = f"{image_id}.json"
+        files = [f"{digest}.tar" for digest in digests]
         manifest = [{"Config": name, "RepoTags": [content.reference], "Layers": files}]
         with opened(target) as output:
             _text(output, "manifest.json", json.dumps(manifest).encode())
@@ -77,12 +77,12 @@ def write(target: Path, content: Content) -> str:
                 with layer.open("rb") as source:
                     output.addfile(entry, source)
     finally:
-        own.unlink(missing_ok=True)
-    return f"sha256:{identity}"
+        top_layer.unlink(missing_ok=True)
+    return f"sha256:{image_id}"
 
 
 def _own_layer(output: tarfile.TarFile, content: Content) -> None:
-    """The programs, the links and a directory for temporary files, each parent before what is in it."""
+    """Write the binaries, the symlinks and /tmp, with each directory before its contents."""
     paths: dict[str, Path | str | None] = {f"{PROGRAMS}/{name}": path for name, path in content.programs.items()}
     paths |= {path.lstrip("/"): link for path, link in content.links.items()}
     paths[TEMPORARY] = None
@@ -100,15 +100,15 @@ def _own_layer(output: tarfile.TarFile, content: Content) -> None:
         output.addfile(entry)
 
 
-def _config(content: Content, sums: Sequence[str]) -> bytes:
+def _config(content: Content, digests: Sequence[str]) -> bytes:
     return json.dumps(
         {
             "architecture": content.architecture,
             "os": "linux",
             "created": CREATED,
             "config": {"Env": [f"PATH={PATH}"], "Entrypoint": list(content.entrypoint), "WorkingDir": "/"},
-            "rootfs": {"type": "layers", "diff_ids": [f"sha256:{digest}" for digest in sums]},
-            "history": [{"created": CREATED, "created_by": "holdfast"} for _ in sums],
+            "rootfs": {"type": "layers", "diff_ids": [f"sha256:{digest}" for digest in digests]},
+            "history": [{"created": CREATED, "created_by": "holdfast"} for _ in digests],
         },
         sort_keys=True,
     ).encode()
@@ -128,6 +128,6 @@ def _text(output: tarfile.TarFile, name: str, content: bytes) -> None:
 
 
 def sha256(path: Path) -> str:
-    """The sum of a file."""
+    """Return the SHA-256 checksum of a file."""
     with path.open("rb") as file:
         return hashlib.file_digest(file, "sha256").hexdigest()

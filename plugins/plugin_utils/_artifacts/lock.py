@@ -1,9 +1,9 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The lock file: which artifacts a site installs, of which version, and where they come from.
+"""The lock file, which pins the version and source of each artifact that a site installs.
 
-Its structure is in `schemas/artifacts.json`; docs/artifacts.md explains its keys.
+The schema is `schemas/artifacts.json`, and docs/artifacts.md documents the keys.
 """
 
 from __future__ import annotations
@@ -27,13 +27,13 @@ from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems i
 COLLECTION = Path(__file__).resolve().parents[3]
 LOCK = COLLECTION / "artifacts.lock.yml"
 ARCHITECTURES = ("amd64", "arm64")
-# By a change of these numbers what a mirror holds already is made again.
+# Changing one of these numbers invalidates the existing mirror entries.
 FORMATS = {"build": 1, "install": 1, "files": 3}
 
 
 @dataclass(frozen=True)
 class Release:
-    """Where the vendor publishes it. `member` is empty where the URL is the program itself."""
+    """The upstream release. `member` is empty if the URL is the binary itself."""
 
     url: str
     checksum: str
@@ -43,7 +43,7 @@ class Release:
 
 @dataclass(frozen=True)
 class Build:
-    """How Go builds it: programs to packages, modules to versions, and what is special about it."""
+    """The Go build recipe: packages by binary, versions by module, and build options."""
 
     programs: Mapping[str, str]
     modules: Mapping[str, str]
@@ -56,15 +56,15 @@ class Build:
     edit: Mapping[str, Mapping[str, str]] = field(default_factory=dict)
 
     def own(self) -> list[str]:
-        """The directories of programs that are part of this collection."""
+        """Return the source directories of the binaries that are part of this collection."""
         return sorted(package for package in self.programs.values() if package.startswith("./"))
 
 
 @dataclass(frozen=True)
 class Image:
-    """A container image: which programs are in /usr/local/bin, on which Debian packages.
+    """A container image: binaries in /usr/local/bin on top of Debian packages.
 
-    digest: that of the manifest which the registry has, for those who pull it; empty when nobody pinned it.
+    digest: the registry's manifest digest, for hosts that pull the image. Empty if it is not pinned.
     """
 
     name: str
@@ -78,7 +78,7 @@ class Image:
 
 @dataclass(frozen=True)
 class Artifact:
-    """One entry. `install` are the programs that hosts get, as links in `directory`; `go` is the whole lock's."""
+    """A lock file entry. `install` lists the binaries to symlink in `directory` on hosts. `go` is the global pin."""
 
     name: str
     version: str
@@ -90,18 +90,18 @@ class Artifact:
     images: Sequence[Image]
 
     def fill(self, text: str, architecture: str = "", program: str = "") -> str:
-        """Fill in {version}, {major}, {minor}, {architecture} and {program}."""
+        """Expand {version}, {major}, {minor}, {architecture} and {program}."""
         major, minor = [*self.version.split("."), "0"][:2]
         return text.format(version=self.version, major=major, minor=minor, architecture=architecture, program=program)
 
     def sources(self) -> list[str]:
-        """Where it can come from: release, build."""
+        """Return the available sources: release, build or both."""
         return [source for source in ("release", "build") if getattr(self, source)]
 
     def key(self, kind: str, architecture: str, source: str) -> str:
-        """Twelve digits that change with anything that makes another result of it.
+        """Return a cache key of twelve hex digits that covers every input that affects the result.
 
-        kind: `build` for the programs, `install` for those that hosts have, `files` for all that is made of them.
+        kind: `build` for the binaries, `install` for those installed on hosts, `files` for all derived archives.
         """
         parts: dict[str, Any] = {
             "format": FORMATS["build"],
@@ -116,18 +116,18 @@ class Artifact:
         if kind in ("install", "files"):
             parts |= {"install": [FORMATS["install"], self.install]}
         if kind == "files":
-            made = [{key: value for key, value in vars(image).items() if key != "digest"} for image in self.images]
-            parts |= {"images": [FORMATS["files"], self.directory, made]}
+            images = [{key: value for key, value in vars(image).items() if key != "digest"} for image in self.images]
+            parts |= {"images": [FORMATS["files"], self.directory, images]}
         return hashlib.sha256(json.dumps(parts, sort_keys=True).encode()).hexdigest()[:12]
 
     def recipe(self) -> Build:
-        """How it is built. Raises LookupError when it is not."""
+        """Return the build recipe. Raises LookupError if there is none."""
         if self.build is None:
-            raise LookupError(f"{self.name} is not built")
+            raise LookupError(f"{self.name} has no build recipe")
         return self.build
 
     def _depends_on(self) -> dict[str, Any]:
-        """What a build depends on; what sum is expected of it is not among that."""
+        """Return the inputs of a build, which exclude the expected checksum."""
         build = self.recipe()
         files = [
             file.relative_to(COLLECTION)
@@ -138,57 +138,57 @@ class Artifact:
         sources = {
             str(file): hashlib.sha256((COLLECTION / file).read_bytes()).hexdigest()
             for file in files
-            if not file.name.endswith("_test.go") and "testdata" not in file.parts  # which Go leaves out of programs
+            if not file.name.endswith("_test.go") and "testdata" not in file.parts  # Go does not compile these in
         }
-        # An empty `edit` is no part of a key: mirrors of releases that don't know it stay valid.
+        # Omit an empty `edit` from the key, so that mirrors from releases without that option stay valid.
         recipe = {name: value for name, value in vars(build).items() if name != "edit" or value}
         return {**recipe, "sha256": None, "sources": sources}
 
 
 @dataclass(frozen=True)
 class Lock:
-    """The whole file; artifacts by name."""
+    """The parsed lock file, with artifacts by name."""
 
     file: str
     go: str
     artifacts: Mapping[str, Artifact]
 
     def chosen(self, names: Iterable[str]) -> list[Artifact]:
-        """The artifacts of these names, all when there are none.
+        """Return the named artifacts, or all artifacts if no names are passed.
 
         :raises InvalidError: an unknown name.
         """
-        wanted = list(names) or list(self.artifacts)
+        selected = list(names) or list(self.artifacts)
         problems = [
-            Problem(self.file, f"artifacts.{name}", None, "there is no such artifact", nearest(name, self.artifacts))
-            for name in wanted
+            Problem(self.file, f"artifacts.{name}", None, "unknown artifact", nearest(name, self.artifacts))
+            for name in selected
             if name not in self.artifacts
         ]
         if problems:
             raise InvalidError(problems)
-        return [self.artifacts[name] for name in wanted]
+        return [self.artifacts[name] for name in selected]
 
     def images(self, names: Iterable[str]) -> list[tuple[Artifact, Image]]:
-        """The images of these names, each with the artifact that it is of.
+        """Return the named images, each with its artifact.
 
         :raises InvalidError: an unknown name.
         """
-        known = {image.name: (artifact, image) for artifact in self.artifacts.values() for image in artifact.images}
-        wanted = list(names)
+        by_name = {image.name: (artifact, image) for artifact in self.artifacts.values() for image in artifact.images}
+        selected = list(names)
         problems = [
-            Problem(self.file, "images", name, "there is no such image", nearest(name, known))
-            for name in wanted
-            if name not in known
+            Problem(self.file, "images", name, "unknown image", nearest(name, by_name))
+            for name in selected
+            if name not in by_name
         ]
         if problems:
             raise InvalidError(problems)
-        return [known[name] for name in wanted]
+        return [by_name[name] for name in selected]
 
 
 def load(file: Path | str | None = None) -> Lock:
-    """Read a lock file; the collection's own where none is named.
+    """Load a lock file, by default the collection's.
 
-    :raises InvalidError: with all that is wrong with it.
+    :raises InvalidError: with all validation errors.
     """
     path = Path(file or LOCK)
     document = read(path, path.name)
@@ -206,38 +206,40 @@ def load(file: Path | str | None = None) -> Lock:
 
 
 def _judge(file: str, key: str, entry: Mapping[str, Any]) -> Iterator[Problem]:
-    """Find what the schema can't see."""
+    """Yield the problems that the schema cannot detect."""
     build, release = entry.get("build"), entry.get("release")
     if not build and not release:
-        yield Problem(file, key, None, "comes from nowhere", "give build or release, or both")
+        yield Problem(file, key, None, "has no source", "set build, release or both")
     if not entry.get("install") and not entry.get("images"):
-        yield Problem(file, key, None, "nobody gets anything of it", "give install or images, or both")
+        yield Problem(file, key, None, "provides no binaries or images", "set install, images or both")
     if release and "install" not in entry:
-        yield Problem(file, f"{key}.install", None, "missing", "name the programs of the release that hosts install")
+        yield Problem(file, f"{key}.install", None, "missing", "list the release's binaries to install on hosts")
     if build:
         yield from _judge_build(file, key, entry)
-    for where, text in _texts(key, entry):
+    for key_path, text in _texts(key, entry):
         unknown = {name for _, name, _, _ in _fields(text) if name is not None} - FIELDS
         if unknown:
-            reason = f"{{{sorted(unknown)[0]}}} stands for nothing"
-            yield Problem(file, where, text, reason, f"possible: {', '.join(sorted(FIELDS))}")
+            reason = f"{{{sorted(unknown)[0]}}} is not a valid placeholder"
+            yield Problem(file, key_path, text, reason, f"valid placeholders: {', '.join(sorted(FIELDS))}")
 
 
 def _judge_build(file: str, key: str, entry: Mapping[str, Any]) -> Iterator[Problem]:
     programs, modules = entry["build"]["programs"], entry["build"].get("modules", {})
-    wanted = {f"{key}.install": entry.get("install", [])}
+    required = {f"{key}.install": entry.get("install", [])}
     for name, image in entry.get("images", {}).items():
-        wanted[f"{key}.images.{name}.programs"] = image.get("programs", [name])
-    for where, names in wanted.items():
+        required[f"{key}.images.{name}.programs"] = image.get("programs", [name])
+    for key_path, names in required.items():
         for program in [program for program in names if program not in programs]:
-            yield Problem(file, where, program, "is not built", nearest(program, programs))
+            yield Problem(file, key_path, program, "is not built", nearest(program, programs))
     for program, package in programs.items():
-        where = f"{key}.build.programs.{program}"
+        key_path = f"{key}.build.programs.{program}"
         if package.startswith("./"):
             if not (COLLECTION / package).is_dir():
-                yield Problem(file, where, package, "no such directory", "name one of this collection")
+                yield Problem(file, key_path, package, "no such directory", "use a directory in this collection")
         elif not any(f"{package}/".startswith(f"{module}/") for module in modules):
-            yield Problem(file, where, package, "is in none of the modules", "give its module and version in modules")
+            yield Problem(
+                file, key_path, package, "is not in any listed module", "add its module and version to modules"
+            )
 
 
 FIELDS = frozenset({"version", "major", "minor", "architecture", "program"})
@@ -246,12 +248,12 @@ FIELDS = frozenset({"version", "major", "minor", "architecture", "program"})
 def _fields(text: str) -> list[tuple[str, str | None, str | None, str | None]]:
     try:
         return list(string.Formatter().parse(text))
-    except ValueError:  # a brace alone
+    except ValueError:  # an unmatched brace
         return [("", "a brace", "", "")]
 
 
 def _texts(key: str, entry: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
-    """The texts in which something is filled in, with their keys."""
+    """Yield the strings that may contain placeholders, with their keys."""
     for part, names in {"release": ("url", "checksum", "member")}.items():
         for name in names:
             if name in entry.get(part, {}):

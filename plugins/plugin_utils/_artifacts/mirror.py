@@ -1,11 +1,11 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The mirror: a directory of artifacts, each made once per machine, whatever checkouts and sites share it.
+"""The mirror: a directory of artifacts that are created once per machine and shared by all checkouts and sites.
 
-A directory in it, `<artifact>-<version>-<architecture>-<key>`, holds what hosts get: one archive of programs, one of
-each image, and `record.json`, which says what they are. The key changes with the lock file's entry. Directories
-appear by a rename once they are complete; a build that is killed leaves nothing behind but what Go's own cache keeps.
+Each subdirectory `<artifact>-<version>-<architecture>-<key>` holds the files for hosts: one archive of binaries, one
+archive per image, and `record.json`, which describes them. The key changes with the lock file entry. Directories are
+renamed into place once complete, so a killed build leaves nothing behind except in Go's own cache.
 """
 
 from __future__ import annotations
@@ -34,25 +34,25 @@ from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems i
 RECORD = "record.json"
 BASE = "base.tar"
 WORK = ".work"
-#: What a build leaves beside its programs.
+#: Files that a build writes next to its binaries.
 PROVENANCE = ("go.mod", "go.sum", RECORD)
 Say = Callable[[str], None]
 
 
 @dataclass(frozen=True)
 class Made:
-    """A directory of the mirror, and what its record says."""
+    """A mirror subdirectory and its record."""
 
     directory: Path
     record: Mapping[str, Any]
 
 
 def default(named: str | None = None) -> Path:
-    """Where this machine's mirror is: as named, HOLDFAST_MIRROR, or where its user keeps what can be made again."""
+    """Return the mirror directory: the argument, HOLDFAST_MIRROR, or the user's cache directory."""
     if named:
         return Path(named)
-    if given := os.environ.get("HOLDFAST_MIRROR"):
-        return Path(given).expanduser().absolute()
+    if configured := os.environ.get("HOLDFAST_MIRROR"):
+        return Path(configured).expanduser().absolute()
     if os.geteuid() == 0:
         return Path("/var/cache/holdfast/mirror")
     return Path(os.environ.get("XDG_CACHE_HOME") or Path.home() / ".cache") / "holdfast" / "mirror"
@@ -60,7 +60,7 @@ def default(named: str | None = None) -> Path:
 
 @dataclass(frozen=True)
 class Mirror:
-    """A mirror, for hosts of one architecture, from one source: release or build. `say` gets lines of progress."""
+    """A mirror for one host architecture and one source (release or build). `say` receives progress messages."""
 
     directory: Path
     architecture: str
@@ -68,13 +68,13 @@ class Mirror:
     say: Say = print
 
     def place(self, artifact: Artifact, kind: str = "files") -> Path:
-        """The directory of an artifact; kind: files, or build for the programs that these are made of."""
+        """Return an artifact's directory. kind: `files` for the archives, or `build` for their input binaries."""
         stem = f"{artifact.name}-{artifact.version}-{self.architecture}"
         key = artifact.key(kind, self.architecture, self.source)
         return self.directory / f"{stem}{'-programs' if kind == 'build' else ''}-{key}"
 
     def missing(self, artifacts: Iterable[Artifact]) -> list[str]:
-        """The names of the artifacts that the source could give, and that the mirror lacks."""
+        """Return the names of the artifacts that are available from the source but missing from the mirror."""
         return [
             artifact.name
             for artifact in artifacts
@@ -82,24 +82,24 @@ class Mirror:
         ]
 
     def fill(self, artifacts: Iterable[Artifact]) -> None:
-        """Fetch or build what the mirror lacks. Vendors that publish images only have nothing for it.
+        """Download or build the missing artifacts. With releases, skip those that upstream publishes only as images.
 
-        :raises Failed: something can't be had, or is not what the lock file says.
+        :raises Failed: an artifact is unavailable, or does not match the lock file.
         """
         self.directory.mkdir(parents=True, exist_ok=True)
         for artifact in artifacts:
-            begun, title = time.monotonic(), f"{artifact.name} {artifact.version}"
+            started, title = time.monotonic(), f"{artifact.name} {artifact.version}"
             if self.source not in artifact.sources():
-                self.say(f"{title}: its vendor publishes images only, which hosts pull")
+                self.say(f"{title}: upstream publishes only images, which hosts pull")
             elif self._made(self.place(artifact), partial(self._files, artifact)):
-                self.say(f"{title}: done in {time.monotonic() - begun:.1f} s")
+                self.say(f"{title}: done in {time.monotonic() - started:.1f} s")
             else:
-                self.say(f"{title}: there")
+                self.say(f"{title}: already in the mirror")
 
     def listed(self, artifacts: Iterable[Artifact]) -> list[dict[str, str]]:
-        """Everything that a site downloads of these artifacts: {artifact, version, url, sum}.
+        """List a site's downloads for these artifacts as {artifact, version, url, sum}.
 
-        A sum is `sha256:...` where the lock file or the mirror knows it, else where it comes from.
+        `sum` is `sha256:...` if the lock file or the mirror has the checksum, and otherwise the checksum's source.
         """
         rows = self._released if self.source == "release" else self._built
         return [
@@ -118,56 +118,56 @@ class Mirror:
     def _built(self, artifact: Artifact) -> Iterator[tuple[str, str]]:
         if artifact.build is None:
             return
-        made = _read(self.place(artifact))
-        expected = artifact.build.sha256.get(self.architecture) or (total(made["programs"]) if made else "")
+        record = _read(self.place(artifact))
+        expected = artifact.build.sha256.get(self.architecture) or (total(record["programs"]) if record else "")
         built = f"built sha256:{expected}" if expected else "not built yet"
         for name, version in artifact.build.modules.items():
             yield f"go module {name}@{artifact.fill(version)}", f"checksum database; {built}"
         for package in artifact.build.own():
-            yield f"this collection, and what {package}/go.mod names", f"checksum database; {built}"
+            yield f"this collection and the dependencies in {package}/go.mod", f"checksum database; {built}"
         for image in artifact.images:
             newest = dict.fromkeys(image.packages, "newest")
-            packages = made["images"][image.name]["packages"] if made else newest
+            packages = record["images"][image.name]["packages"] if record else newest
             for name, version in packages.items():
-                yield f"debian package {name}={version}", "apt's signed lists"
+                yield f"debian package {name}={version}", "apt's signed indexes"
 
     def _made(self, target: Path, make: Callable[[Path], Mapping[str, Any]]) -> bool:
-        """Let a directory be made unless it is there. Only one of several runs makes it; the others wait for that."""
+        """Create a directory unless it exists. Of several concurrent runs, one creates it and the others wait."""
         if _read(target) is not None:
             return False
         with self._locked(target):
             if _read(target) is not None:
                 return False
-            for left in self.directory.glob(f".{target.name}.*"):
-                if left.is_dir():
-                    shutil.rmtree(left)  # of a run that was killed: a live one holds the lock
-            draft = Path(tempfile.mkdtemp(dir=self.directory, prefix=f".{target.name}."))
+            for leftover in self.directory.glob(f".{target.name}.*"):
+                if leftover.is_dir():
+                    shutil.rmtree(leftover)  # left behind by a killed run: a live run would hold the lock
+            staging = Path(tempfile.mkdtemp(dir=self.directory, prefix=f".{target.name}."))
             try:
-                record = make(draft)
-                (draft / RECORD).write_text(json.dumps(record, indent=1, sort_keys=True) + "\n", encoding="utf-8")
-                draft.chmod(0o755)
-                for file in draft.iterdir():
+                record = make(staging)
+                (staging / RECORD).write_text(json.dumps(record, indent=1, sort_keys=True) + "\n", encoding="utf-8")
+                staging.chmod(0o755)
+                for file in staging.iterdir():
                     with file.open("rb") as handle:
                         os.fsync(handle.fileno())
-                draft.replace(target)
+                staging.replace(target)
             except BaseException:
-                shutil.rmtree(draft, ignore_errors=True)
+                shutil.rmtree(staging, ignore_errors=True)
                 raise
         return True
 
     @contextmanager
     def _locked(self, target: Path) -> Iterator[None]:
-        """Hold the lock of one directory of the mirror; it ends with the process."""
+        """Lock one mirror subdirectory. The lock is released when the process exits."""
         with (self.directory / f".{target.name}.lock").open("w") as handle:
             try:
                 fcntl.flock(handle, fcntl.LOCK_EX | fcntl.LOCK_NB)
             except BlockingIOError:
-                self.say(f"waiting for {target.name}, which another run makes")
+                self.say(f"waiting for another run to finish creating {target.name}")
                 fcntl.flock(handle, fcntl.LOCK_EX)
             yield
 
-    def _files(self, artifact: Artifact, draft: Path) -> dict[str, Any]:
-        """Make what hosts get of an artifact."""
+    def _files(self, artifact: Artifact, staging: Path) -> dict[str, Any]:
+        """Create an artifact's archives for hosts."""
         programs = self.place(artifact, "build")
         self._made(programs, partial(self._programs, artifact))
         record = {
@@ -180,7 +180,7 @@ class Mirror:
             "images": {},
         }
         if artifact.install:
-            archive = draft / f"{artifact.name}.tar"
+            archive = staging / f"{artifact.name}.tar"
             artifacts_image.archive({program: programs / program for program in artifact.install}, archive)
             record["archive"] = {
                 **_described(archive),
@@ -189,7 +189,7 @@ class Mirror:
             }
         for image in artifact.images if self.source == "build" else ():
             self.say(f"{artifact.name} {artifact.version}: assembling {image.reference}")
-            file = draft / f"{image.name}.image.tar"
+            file = staging / f"{image.name}.image.tar"
             base = self._base(image.packages) if image.packages else None
             content = artifacts_image.Content(
                 reference=image.reference,
@@ -208,106 +208,107 @@ class Mirror:
         return record
 
     def _base(self, packages: Iterable[str]) -> Made:
-        """The root directory of images with these packages, made once for all of them."""
+        """Return the root filesystem with these packages, built once and shared by all images that use them."""
         names, suite = sorted(packages), debian_tree.SUITE
         key = hashlib.sha256(" ".join([suite, *names]).encode()).hexdigest()[:12]
         target = self.directory / f"debian-{suite}-{self.architecture}-{key}"
 
-        def make(draft: Path) -> dict[str, Any]:
-            self.say(f"Debian {suite}: collecting {', '.join(names)} and what they need")
-            work = draft / WORK
+        def make(staging: Path) -> dict[str, Any]:
+            self.say(f"Debian {suite}: downloading {', '.join(names)} with dependencies")
+            work = staging / WORK
             work.mkdir()
-            versions = debian_tree.make(names, self.architecture, work, draft / BASE)
+            versions = debian_tree.make(names, self.architecture, work, staging / BASE)
             shutil.rmtree(work)
             return {"packages": versions}
 
         self._made(target, make)
         return Made(target, _record(target))
 
-    def _programs(self, artifact: Artifact, draft: Path) -> dict[str, Any]:
-        """Get an artifact's programs, each checked: its sum, and that it is for the architecture."""
-        work, title, built = draft / WORK, f"{artifact.name} {artifact.version}", None
+    def _programs(self, artifact: Artifact, staging: Path) -> dict[str, Any]:
+        """Download or build an artifact's binaries, and verify their checksums and architecture."""
+        work, title, built = staging / WORK, f"{artifact.name} {artifact.version}", None
         work.mkdir()
         if self.source == "release":
-            self.say(f"{title}: fetching the vendor's release")
-            release.fetch(artifact, self.architecture, work, draft)
+            self.say(f"{title}: downloading the upstream release")
+            release.fetch(artifact, self.architecture, work, staging)
         else:
             built = go.ready(artifact.go)
             self.say(f"{title}: building with {built}")
-            go.build(artifact, self.architecture, work, draft)
+            go.build(artifact, self.architecture, work, staging)
         shutil.rmtree(work)
         programs = {
-            file.name: artifacts_image.sha256(file) for file in sorted(draft.iterdir()) if file.name not in PROVENANCE
+            file.name: artifacts_image.sha256(file) for file in sorted(staging.iterdir()) if file.name not in PROVENANCE
         }
         for name in programs:
-            found = elf.architecture(draft / name)
-            if found != self.architecture:
-                raise Failed(f"{artifact.name}: {draft / name} is for {found}, expected {self.architecture}")
+            actual = elf.architecture(staging / name)
+            if actual != self.architecture:
+                raise Failed(f"{artifact.name}: {staging / name} is built for {actual}, expected {self.architecture}")
         expected = artifact.build.sha256.get(self.architecture) if artifact.build and built else None
         if expected and expected != total(programs):
             raise Failed(
-                f"{artifact.name}: what {built} built has the sum {total(programs)}, the lock file says {expected}: "
-                "its sources are not those that were pinned, or the lock file's sum is of another version"
+                f"{artifact.name}: the binaries built with {built} have checksum {total(programs)}, but the lock file "
+                f"expects {expected}: the sources differ from the pinned ones, or the lock file's checksum is for "
+                "another version"
             )
         return {"programs": programs, "built": built}
 
 
 def offers(directory: Path, artifacts: Iterable[Artifact], url: str) -> tuple[list[dict[str, Any]], dict[str, Path]]:
-    """What hosts are told of artifacts, see module_utils/_artifact/versions.py, and the mirror's files by their sums.
+    """Return the artifact payload for hosts (module_utils/_artifact/versions.py) and the mirror's files by checksum.
 
-    Without a `url`, where the mirror is published, hosts are brought the files.
-    :raises InvalidError: an artifact without programs for hosts.
+    `url` is where the mirror is served. Without it, the controller uploads the files.
+    :raises InvalidError: an artifact has no binaries for hosts.
     """
-    wanted, files = [], {}
+    payload, files = [], {}
     for artifact in artifacts:
         if not artifact.install:
-            reason = "hosts install nothing of it"
-            raise InvalidError([Problem("artifact", "names", artifact.name, reason, "its images are what it is for")])
+            reason = "has no binaries to install on hosts"
+            raise InvalidError([Problem("artifact", "names", artifact.name, reason, "it provides only images")])
         by_architecture: dict[str, list[dict[str, Any]]] = {}
         for architecture in ARCHITECTURES:
-            several = by_architecture.setdefault(architecture, [])
+            candidates = by_architecture.setdefault(architecture, [])
             for source in artifact.sources():
                 offer: dict[str, Any] = {"key": artifact.key("install", architecture, source)}
-                place = Mirror(directory, architecture, source).place(artifact)
-                record = _read(place)
+                entry_dir = Mirror(directory, architecture, source).place(artifact)
+                record = _read(entry_dir)
                 if record is not None:
                     archive = record["archive"]
-                    files[archive["sha256"]] = place / archive["file"]
+                    files[archive["sha256"]] = entry_dir / archive["file"]
                     offer |= {"sha256": archive["sha256"], "size": archive["size"]}
-                    offer["url"] = f"{url.rstrip('/')}/{place.name}/{archive['file']}" if url else ""
-                several.append(offer)
-        about = {"name": artifact.name, "version": artifact.version, "programs": list(artifact.install)}
-        wanted.append({**about, "directory": artifact.directory, "offers": by_architecture})
-    return wanted, files
+                    offer["url"] = f"{url.rstrip('/')}/{entry_dir.name}/{archive['file']}" if url else ""
+                candidates.append(offer)
+        metadata = {"name": artifact.name, "version": artifact.version, "programs": list(artifact.install)}
+        payload.append({**metadata, "directory": artifact.directory, "offers": by_architecture})
+    return payload, files
 
 
 def images(
-    directory: Path, several: Iterable[tuple[Artifact, Image]], url: str
+    directory: Path, selected: Iterable[tuple[Artifact, Image]], url: str
 ) -> tuple[list[dict[str, Any]], dict[str, Path]]:
-    """What hosts are told of images, see module_utils/_artifact/images.py, and the mirror's archives by their sums.
+    """Return the image payload for hosts (module_utils/_artifact/images.py) and the mirror's archives by checksum.
 
-    An image has no offer for an architecture where the mirror has no archive of it.
+    An image has an offer only for the architectures that have an archive in the mirror.
     """
-    wanted, files = [], {}
-    for artifact, image in several:
+    payload, files = [], {}
+    for artifact, image in selected:
         by_architecture = {}
         for architecture in ARCHITECTURES:
-            place = Mirror(directory, architecture, "build").place(artifact) if artifact.build else None
-            record = _read(place) if place else None
-            if place is None or record is None:
+            entry_dir = Mirror(directory, architecture, "build").place(artifact) if artifact.build else None
+            record = _read(entry_dir) if entry_dir else None
+            if entry_dir is None or record is None:
                 continue
-            made = record["images"][image.name]
-            files[made["sha256"]] = place / made["file"]
-            offer = {name: made[name] for name in ("id", "sha256", "size")}
-            offer["url"] = f"{url.rstrip('/')}/{place.name}/{made['file']}" if url else ""
+            image_record = record["images"][image.name]
+            files[image_record["sha256"]] = entry_dir / image_record["file"]
+            offer = {name: image_record[name] for name in ("id", "sha256", "size")}
+            offer["url"] = f"{url.rstrip('/')}/{entry_dir.name}/{image_record['file']}" if url else ""
             by_architecture[architecture] = offer
-        told = {"name": image.name, "reference": image.reference, "digest": image.digest}
-        wanted.append({**told, "offers": by_architecture})
-    return wanted, files
+        metadata = {"name": image.name, "reference": image.reference, "digest": image.digest}
+        payload.append({**metadata, "offers": by_architecture})
+    return payload, files
 
 
 def total(programs: Mapping[str, str]) -> str:
-    """One sum for many programs: that of what sha256sum prints for them by name."""
+    """Return the combined checksum of several binaries: the SHA-256 of their sha256sum output, sorted by name."""
     text = "".join(f"{programs[name]}  {name}\n" for name in sorted(programs))
     return hashlib.sha256(text.encode()).hexdigest()
 
@@ -323,7 +324,7 @@ def _read(directory: Path) -> dict[str, Any] | None:
 def _record(directory: Path) -> dict[str, Any]:
     record = _read(directory)
     if record is None:
-        raise Failed(f"{directory}: was removed while it was used; run it again")
+        raise Failed(f"{directory}: was deleted while in use; rerun the command")
     return record
 
 

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Which hosts a rolling reboot or restart takes, in which order, and why it would not start. Pure."""
+"""Host selection, ordering and preflight checks for a rolling reboot or restart. Pure functions."""
 
 from __future__ import annotations
 
@@ -15,20 +15,20 @@ from ansible_collections.holdfast.platform.plugins.plugin_utils._services.catalo
 from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems import nearest
 from ansible_collections.holdfast.platform.plugins.plugin_utils._status.summary import Survey, member_state
 
-#: Seconds for which an interrupted operation is resumed. After that its reason is presumably a new one.
+#: Seconds during which an interrupted operation is resumed. A later run is assumed to be a new operation.
 RESUMABLE = 24 * 3600
-#: Other members of a stateless service that are checked before each host's turn. One of them has to serve.
+#: Number of peers of a stateless service to check before each host's turn. At least one must be serving.
 SAMPLE = 3
 SERVING = ("healthy", "degraded")
 
 
 class Refused(Exception):
-    """The operation does not start; the text says why."""
+    """The operation was refused before it started. The message has the reason."""
 
 
 @dataclass(frozen=True)
 class Request:
-    """What was asked for. service: of a restart; empty for a reboot."""
+    """The requested operation. service: the service to restart; empty for a reboot."""
 
     service: str = ""
     zones: Sequence[str] = ()
@@ -44,7 +44,7 @@ class Request:
 
 @dataclass(frozen=True)
 class Site:
-    """services: of the site, each after those that it needs. carriers: their hosts. guarded: those with a guard."""
+    """The site's state. services: in dependency order. carriers: hosts by service. guarded: services with a guard."""
 
     services: Sequence[Service]
     carriers: Mapping[str, Sequence[str]]
@@ -54,16 +54,20 @@ class Site:
 
 
 def _selected(request: Request, site: Site) -> list[str]:
-    """Return the hosts that the request names, before `needed` and the journals narrow them."""
+    """Return the hosts that the request selects, before `needed` and the journals narrow them."""
     if not (request.service or request.zones or request.hosts or request.needed or request.everything):
-        raise Refused("name the hosts: reboot_zone, reboot_host, reboot_needed=true or reboot_all=true")
+        raise Refused("select the hosts with reboot_zone, reboot_host, reboot_needed=true or reboot_all=true")
     pool = [host for host in site.survey if not request.service or host in site.carriers[request.service]]
     zones = {site.survey[host]["zone"] for host in pool}
-    of = f" with {request.service}" if request.service else ""
-    wrong = [f"this run has no host {one}{of}; {nearest(one, pool)}" for one in request.hosts if one not in pool]
-    wrong += [f"this run has no zone {one}{of}; {nearest(one, zones)}" for one in request.zones if one not in zones]
-    if wrong:
-        raise Refused("\n".join(wrong))
+    suffix = f" with {request.service}" if request.service else ""
+    errors = [
+        f"this run has no host {name}{suffix}; {nearest(name, pool)}" for name in request.hosts if name not in pool
+    ]
+    errors += [
+        f"this run has no zone {name}{suffix}; {nearest(name, zones)}" for name in request.zones if name not in zones
+    ]
+    if errors:
+        raise Refused("\n".join(errors))
     narrowed = request.zones or request.hosts
     return sorted(
         host for host in pool if not narrowed or host in request.hosts or site.survey[host]["zone"] in request.zones
@@ -71,16 +75,20 @@ def _selected(request: Request, site: Site) -> list[str]:
 
 
 def _services(request: Request, site: Site, host: str) -> list[Service]:
-    return [one for one in site.services if host in site.carriers[one.name] and request.service in ("", one.name)]
+    return [
+        service
+        for service in site.services
+        if host in site.carriers[service.name] and request.service in ("", service.name)
+    ]
 
 
 def _leads(request: Request, site: Site, host: str) -> list[str]:
     members = site.survey[host]["members"]
-    return [one.name for one in _services(request, site, host) if members.get(one.name, {}).get("leader")]
+    return [service.name for service in _services(request, site, host) if members.get(service.name, {}).get("leader")]
 
 
 def _others(service: Service, site: Site, host: str) -> dict[str, bool]:
-    """Return whether each other member serves. One that was not surveyed is checked when the host has its turn."""
+    """Return whether each other member is serving. A member that was not surveyed is checked at the host's turn."""
     return {
         other: other not in site.survey or member_state(site.survey[other], service.name) in SERVING
         for other in site.carriers[service.name]
@@ -89,7 +97,7 @@ def _others(service: Service, site: Site, host: str) -> dict[str, bool]:
 
 
 def objection(service: Service, others: Mapping[str, bool]) -> str:
-    """Return why a member may not stop while the other members are in this state; empty when it may."""
+    """Return why a member must not stop while its peers are in this state, or an empty string if it may stop."""
     stopped = [other for other, serving in others.items() if not serving]
     if not stopped or (service.kind == "stateless" and len(stopped) < len(others)):
         return ""
@@ -99,11 +107,15 @@ def objection(service: Service, others: Mapping[str, bool]) -> str:
 def _at_stake(request: Request, site: Site, host: str) -> list[Service]:
     """Return the services that lose a serving member. An agent that is on every host has no redundancy to lose."""
     services = _services(request, site, host)
-    return [one for one in services if not one.everywhere and member_state(site.survey[host], one.name) in SERVING]
+    return [
+        service
+        for service in services
+        if not service.everywhere and member_state(site.survey[host], service.name) in SERVING
+    ]
 
 
 def _obstacles(request: Request, site: Site, queue: Sequence[str]) -> list[str]:
-    found: dict[str, list[str]] = {}
+    blocked: dict[str, list[str]] = {}
     for number, host in enumerate(queue):
         if site.survey[host]["journal"].get(request.name, {}).get("done"):
             continue
@@ -112,12 +124,12 @@ def _obstacles(request: Request, site: Site, queue: Sequence[str]) -> list[str]:
                 other: serving or other in queue[:number] for other, serving in _others(service, site, host).items()
             }
             if reason := objection(service, others):
-                found.setdefault(reason, []).append(host)
-    return [f"{human.some(hosts)} cannot go down: {reason}" for reason, hosts in found.items()]
+                blocked.setdefault(reason, []).append(host)
+    return [f"{human.some(hosts)} cannot go down: {reason}" for reason, hosts in blocked.items()]
 
 
 def _turn(request: Request, site: Site, host: str) -> dict[str, Any]:
-    """Return what the host's turn needs to know.
+    """Return the parameters for the host's turn.
 
     peers: other members to check, of services without a guard. helpers: another member of each service with a guard,
     which cleans up if the host does not return.
@@ -134,29 +146,31 @@ def _turn(request: Request, site: Site, host: str) -> dict[str, Any]:
             peers[service.name] = names[:SAMPLE] if service.kind == "stateless" else names
     return {
         "done": bool(result["journal"].get(request.name, {}).get("done")),
-        "healthy": [one.name for one in services if member_state(result, one.name) == "healthy"],
+        "healthy": [item.name for item in services if member_state(result, item.name) == "healthy"],
         "peers": peers,
         "helpers": helpers,
-        "maintenance": [one.role for one in services if "maintenance" in one.verbs],
-        "switchover": {one.name: one.role for one in services if "switchover" in one.verbs},
+        "maintenance": [item.role for item in services if "maintenance" in item.verbs],
+        "switchover": {item.name: item.role for item in services if "switchover" in item.verbs},
     }
 
 
 def _lines(request: Request, site: Site, queue: Sequence[str], resumed: float | None) -> list[str]:
-    what = f"Restart {request.service} on" if request.service else "Reboot"
+    action = f"Restart {request.service} on" if request.service else "Reboot"
     rows = [("HOST", "ZONE", "NOTE")]
     warnings = []
     for host in queue:
-        result, leads = site.survey[host], _leads(request, site, host)
-        notes = [f"leader of {', '.join(leads)}"] if leads else []
+        result, leader_of = site.survey[host], _leads(request, site, host)
+        notes = [f"leader of {', '.join(leader_of)}"] if leader_of else []
         notes += [result["reboot"]] if result["reboot"] and not request.service else []
         if result["journal"].get(request.name, {}).get("done"):
             notes = ["done; only its recovery is checked"]
-        elif alone := [one.name for one in _at_stake(request, site, host) if len(site.carriers[one.name]) == 1]:
-            warnings.append(f"Downtime: {host} is the only member of {', '.join(alone)}.")
+        elif single_member := [
+            service.name for service in _at_stake(request, site, host) if len(site.carriers[service.name]) == 1
+        ]:
+            warnings.append(f"Downtime: {host} is the only member of {', '.join(single_member)}.")
         rows.append((host, result["zone"], "; ".join(notes)))
-    lines = [f"Resuming the operation that began at {human.timestamp(resumed)}."] if resumed else []
-    lines.append(f"{what} {len(queue)} host{'s' * (len(queue) > 1)}, one at a time, in this order:")
+    lines = [f"Resuming the operation that started at {human.timestamp(resumed)}."] if resumed else []
+    lines.append(f"{action} {len(queue)} host{'s' * (len(queue) > 1)}, one at a time, in this order:")
     return [*lines, *(f"  {line}" for line in columns.aligned(rows)), *warnings]
 
 
@@ -166,8 +180,8 @@ def plan(request: Request, site: Site) -> dict[str, Any]:
     Raises Refused.
     """
     selected = _selected(request, site)
-    if lost := [f"{host} is unreachable: {error}" for host in selected if (error := site.survey[host]["error"])]:
-        raise Refused("\n".join(lost))
+    if unreachable := [f"{host} is unreachable: {error}" for host in selected if (error := site.survey[host]["error"])]:
+        raise Refused("\n".join(unreachable))
     selection = hashlib.sha256(f"{request.needed} {selected}".encode()).hexdigest()[:16]
     entries = {host: entry for host in selected if (entry := site.survey[host]["journal"].get(request.name))}
     unfinished = {
@@ -180,15 +194,15 @@ def plan(request: Request, site: Site) -> dict[str, Any]:
         kept = [host for host in chosen if not site.survey[host]["reboot"]]
     else:
         chosen, kept = list(unfinished) or selected, list(unfinished)
-    survey = {host: one if host in kept else {**one, "journal": {}} for host, one in site.survey.items()}
+    survey = {host: item if host in kept else {**item, "journal": {}} for host, item in site.survey.items()}
     site = Site(site.services, site.carriers, site.guarded, survey, site.now)
 
     def rank(host: str) -> tuple[object, ...]:
-        """Finish what was begun, then take hosts with a failed member, and leaders last, so that they move least."""
+        """Order interrupted hosts first, then hosts with a failed member, and leaders last to minimize switchovers."""
         result = survey[host]
-        begun = "healthy" in result["journal"].get(request.name, {})
-        failed = any(member_state(result, one.name) == "down" for one in _services(request, site, host))
-        return not begun, not failed, len(_leads(request, site, host)), result["zone"], host
+        started = "healthy" in result["journal"].get(request.name, {})
+        failed = any(member_state(result, item.name) == "down" for item in _services(request, site, host))
+        return not started, not failed, len(_leads(request, site, host)), result["zone"], host
 
     queue = sorted(chosen, key=rank)
     if obstacles := _obstacles(request, site, queue):
@@ -202,8 +216,8 @@ def plan(request: Request, site: Site) -> dict[str, Any]:
         "entry": {"selection": selection, "since": site.now},
         "turns": {host: _turn(request, site, host) for host in queue},
         "serving": {
-            one.name: [host for host in survey if member_state(survey[host], one.name) in SERVING]
-            for one in site.services
+            item.name: [host for host in survey if member_state(survey[host], item.name) in SERVING]
+            for item in site.services
         },
         "lines": _lines(request, site, queue, resumed)
         if queue

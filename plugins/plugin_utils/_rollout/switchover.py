@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Where a switchover runs, and why it would not. Pure."""
+"""Host selection and preflight checks for a switchover. Pure functions."""
 
 from __future__ import annotations
 
@@ -16,20 +16,22 @@ from ansible_collections.holdfast.platform.plugins.plugin_utils._status.summary 
 def plan(service: Service, target: str, site: Site) -> dict[str, Any]:
     """Return `hosts` (the leader, or none when there is nothing to do), `role` and `lines`. Raises Refused.
 
-    role: of a service that has its own tasks for a switchover; empty where its guard does it.
+    role: set if the service has its own switchover tasks; empty if its guard performs the switchover.
     """
     members = site.carriers[service.name]
     if target and target not in members:
         raise Refused(f"{target} is not a member of {service.name}; {nearest(target, members)}")
     reports = {
-        host: one["members"][service.name] for host, one in site.survey.items() if service.name in one["members"]
+        host: report["members"][service.name]
+        for host, report in site.survey.items()
+        if service.name in report["members"]
     }
-    if reports and all(one["serving"] and one["leader"] is None for one in reports.values()):
-        raise Refused(f"{service.name} has no leader to move")
-    own = "switchover" in service.verbs
-    if not own and service.leader:
+    if reports and all(report["serving"] and report["leader"] is None for report in reports.values()):
+        raise Refused(f"{service.name} has no leader to switch over")
+    has_own_tasks = "switchover" in service.verbs
+    if not has_own_tasks and service.leader:
         raise Refused(f"{service.name} has no tasks/switchover.yml, or its descriptor does not list it under `verbs`")
-    leaders = sorted(host for host, one in reports.items() if one["leader"])
+    leaders = sorted(host for host, report in reports.items() if report["leader"])
     if not leaders:
         raise Refused(f"no reachable member of {service.name} in this run is the leader")
     if target in leaders:
@@ -40,7 +42,7 @@ def plan(service: Service, target: str, site: Site) -> dict[str, Any]:
     return {
         "hosts": leaders[:1],
         "service": service.name,
-        "role": service.role if own else "",
+        "role": service.role if has_own_tasks else "",
         "lines": [
             f"Move the leadership of {service.name}{source} to {target or 'the best candidate'}.",
             "Writes pause briefly, and clients of the old leader have to reconnect.",

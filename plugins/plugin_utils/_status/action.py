@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What the actions that work on a host's members share."""
+"""Base class for actions that operate on a host's members."""
 
 from __future__ import annotations
 
@@ -20,9 +20,9 @@ from ansible_collections.holdfast.platform.plugins.plugin_utils._status import r
 
 
 class MembersAction(ActionBase):  # type: ignore[misc]
-    """An action with its validated arguments, the catalogue and the inventory at hand."""
+    """An action that validates its arguments and loads the service catalog and the inventory."""
 
-    _requires_connection = False  # what works on a host connects by itself
+    _requires_connection = False  # actions that need the host connect on demand
     ARGUMENTS: Mapping[str, Any]
 
     def run(self, tmp: str | None = None, task_vars: dict[str, Any] | None = None) -> dict[str, Any]:
@@ -37,8 +37,8 @@ class MembersAction(ActionBase):  # type: ignore[misc]
         except InvalidError as error:
             raise AnsibleActionFail(str(error)) from error
 
-    def perform(self, given: Mapping[str, Any]) -> dict[str, Any]:
-        """Do the work, and return the result."""
+    def perform(self, params: Mapping[str, Any]) -> dict[str, Any]:
+        """Run the action and return its result."""
         raise NotImplementedError
 
     @property
@@ -47,32 +47,32 @@ class MembersAction(ActionBase):  # type: ignore[misc]
         return str(self._task.delegate_to or self.variables["inventory_hostname"])
 
     def setting(self, host: str, name: str) -> Any:
-        """Return a variable of a host; None when it has none."""
+        """Return a host variable, or None if it is not set."""
         if host == self.variables["inventory_hostname"]:
             return self.inventory.setting(name, None)
         return self.inventory.settings([host], name).get(host)
 
     def placed(self) -> list[catalogue.Service]:
-        """Return the services of the site, each after those that it needs."""
+        """Return the site's services in dependency order."""
         return request.services_of(self.catalogue, self.inventory, self.inventory.groups_with_hosts(), ())
 
     def selected(self, names: object, *, tags: bool = False) -> list[str]:
-        """Return the services that an option names; empty for all. tags: without names, `--tags` may select."""
+        """Return the services that an option selects; empty means all. tags: fall back to `--tags` without names."""
         chosen = plays.selected(names, self.catalogue)
         placed = [service.name for service in self.placed()]
         if len(chosen) == len(self.catalogue.services):
             return []
         if absent := [name for name in chosen if name not in placed]:
-            reason = "this site does not have the service"
+            reason = "the service is not part of this site"
             raise InvalidError(
                 [Problem("the command line", "site_service", one, reason, nearest(one, placed)) for one in absent]
             )
-        asked = plays.asked(self.catalogue, context.CLIARGS.get("tags", ()) if tags else ())
-        return chosen or ([] if len(asked) == len(self.catalogue.services) else sorted(asked))
+        tagged = plays.asked(self.catalogue, context.CLIARGS.get("tags", ()) if tags else ())
+        return chosen or ([] if len(tagged) == len(self.catalogue.services) else sorted(tagged))
 
     def carriers(self) -> dict[str, list[str]]:
         """Return the hosts of each service of the site."""
-        return {one.name: self.inventory.carriers(one.name, self.catalogue) for one in self.placed()}
+        return {service.name: self.inventory.carriers(service.name, self.catalogue) for service in self.placed()}
 
     def services(self, host: str, only: Collection[str]) -> list[catalogue.Service]:
         """Return the services of a host. only: empty for all."""

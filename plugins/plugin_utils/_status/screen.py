@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The status of a site as one screen of plain text. Pure."""
+"""Plain-text rendering of a site's status on one screen. Pure functions."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ from typing import Any
 from ansible_collections.holdfast.platform.plugins.plugin_utils._runs import columns, human
 
 Entry = Mapping[str, Any]
-#: Members of a service that are listed by name in each zone; more are counted.
+#: Maximum number of a service's members to list by name per zone. Larger groups are shown as a count.
 NAMED = 2
 MOST_PROBLEMS = 12
 LABEL = len("Restore tests") + 2
@@ -43,18 +43,18 @@ def _member(service: Entry, member: Entry) -> str:
 
 
 def _cells(service: Entry, zone: str) -> list[str]:
-    members = [one for one in service["members"] if one["zone"] == zone]
-    agents = len(members) > 1 and not any(one["role"] for one in service["members"])
+    members = [member for member in service["members"] if member["zone"] == zone]
+    agents = len(members) > 1 and not any(member["role"] for member in service["members"])
     if len(members) <= NAMED and not agents:
-        return [_member(service, one) for one in members] or ["-"]
-    up = sum(one["state"] in ("healthy", "degraded") for one in members)
-    return [f"{up}/{len(members)} up", *[_member(service, one) for one in members if one["leader"]][:NAMED]]
+        return [_member(service, member) for member in members] or ["-"]
+    up = sum(member["state"] in ("healthy", "degraded") for member in members)
+    return [f"{up}/{len(members)} up", *[_member(service, member) for member in members if member["leader"]][:NAMED]]
 
 
 def _table(status: Entry, width: int) -> list[str]:
-    """Return a column for each zone, or where that is too wide, a line for each zone."""
+    """Return the table with one column per zone, or with one line per zone if that is too wide."""
     services = status["services"]
-    zones = sorted({one["zone"] for service in services for one in service["members"]})
+    zones = sorted({member["zone"] for service in services for member in service["members"]})
     rows = [["SERVICE", "STATE", *(f"ZONE {zone}" if zone else "MEMBERS" for zone in zones)]]
     for service in services:
         cells = [[service["name"]], [service["state"]], *(_cells(service, zone) for zone in zones)]
@@ -70,19 +70,19 @@ def _table(status: Entry, width: int) -> list[str]:
 
 
 def _headline(status: Entry) -> str:
-    down = [one["name"] for one in status["services"] if one["state"] == "down"]
-    lost = [one for one in status["hosts"] if one["error"]]
-    reached = {one["zone"] for one in status["hosts"] if not one["error"]}
+    down = [entry["name"] for entry in status["services"] if entry["state"] == "down"]
+    unreachable = [entry for entry in status["hosts"] if entry["error"]]
+    reached = {entry["zone"] for entry in status["hosts"] if not entry["error"]}
     if not reached:
         return f"Site {status['site']} is down, or cannot be reached from here: no host responds."
-    zones = sorted({one["zone"] for one in lost} - reached)
-    hosts = [one["name"] for one in lost if one["zone"] not in zones]
+    zones = sorted({entry["zone"] for entry in unreachable} - reached)
+    hosts = [entry["name"] for entry in unreachable if entry["zone"] not in zones]
     parts = [f"not serving: {', '.join(down)}"] if down else []
     if not down and status["state"] != "healthy":
         parts.append("every service is serving")
-    if lost:
+    if unreachable:
         parts.append(f"unreachable: {human.some([*(f'zone {zone}' for zone in zones), *hosts])}")
-    elif any(one["severity"] == "critical" for one in status["alerts"] or ()):
+    elif any(entry["severity"] == "critical" for entry in status["alerts"] or ()):
         parts.append("critical alerts are firing")
     detail = "; ".join(parts)
     return f"Site {status['site']} is {status['state']}." + (f" {detail[0].upper()}{detail[1:]}." if detail else "")
@@ -95,41 +95,44 @@ def _facts(status: Entry) -> Iterator[tuple[str, str]]:
         return now - datetime.fromisoformat(time).timestamp()
 
     def ages(key: str, otherwise: str) -> str:
-        known = [f"{one['name']} {human.duration(since(one[key]))} ago" for one in backed_up if one[key]]
-        rest = ", ".join(one["name"] for one in backed_up if not one[key])
+        known = [f"{entry['name']} {human.duration(since(entry[key]))} ago" for entry in backed_up if entry[key]]
+        rest = ", ".join(entry["name"] for entry in backed_up if not entry[key])
         return "; ".join(filter(None, [", ".join(known), rest and f"{otherwise}: {rest}"]))
 
-    if backed_up := [one for one in status["services"] if one["backed_up"]]:
-        partial = any(one["error"] for one in status["hosts"])
+    if backed_up := [entry for entry in status["services"] if entry["backed_up"]]:
+        partial = any(entry["error"] for entry in status["hosts"])
         yield "Backups", ages("last_backup", "none on the reachable hosts" if partial else "none")
         yield "Restore tests", ages("last_restore_test", "never")
     if expiries := [
-        (one["certificate_expires"], one["name"]) for one in status["services"] if one["certificate_expires"]
+        (entry["certificate_expires"], entry["name"]) for entry in status["services"] if entry["certificate_expires"]
     ]:
         expires, name = min(expiries)
-        left = -since(expires)
-        yield "Certificates", f"next expiry in {human.duration(left)} ({name})" if left > 0 else f"expired ({name})"
+        remaining = -since(expires)
+        yield (
+            "Certificates",
+            f"next expiry in {human.duration(remaining)} ({name})" if remaining > 0 else f"expired ({name})",
+        )
     if status["alerts"] is not None:
-        counts = Counter(f"{one['name']} ({one['severity']})" for one in status["alerts"])
+        counts = Counter(f"{entry['name']} ({entry['severity']})" for entry in status["alerts"])
         firing = [name if count == 1 else f"{count} x {name}" for name, count in counts.items()]
         yield "Alerts", human.some(firing, 10) or "none firing"
-    elif any(one["name"] == "alertmanager" for one in status["services"]):
+    elif any(entry["name"] == "alertmanager" for entry in status["services"]):
         yield "Alerts", "unknown: no Alertmanager responded"
-    if not all(one["error"] for one in status["hosts"]):
+    if not all(entry["error"] for entry in status["hosts"]):
         yield (
             "Reboot needed",
-            human.some([one["name"] for one in status["hosts"] if one["reboot_needed"]], 12) or "none",
+            human.some([entry["name"] for entry in status["hosts"] if entry["reboot_needed"]], 12) or "none",
         )
 
 
 def _problems(status: Entry) -> list[str]:
-    """Return each distinct problem once, with the hosts that have it; those of services that are down first."""
-    found: dict[tuple[str, str], list[str]] = {}
-    for service in sorted(status["services"], key=lambda one: one["state"] != "down"):
-        found |= {(service["name"], problem): [] for problem in service["problems"]}
+    """Return each distinct problem once, with the affected hosts. Services that are down come first."""
+    by_problem: dict[tuple[str, str], list[str]] = {}
+    for service in sorted(status["services"], key=lambda entry: entry["state"] != "down"):
+        by_problem |= {(service["name"], problem): [] for problem in service["problems"]}
         for member in service["members"]:
             for problem in member["problems"]:
-                found.setdefault((service["name"], problem), []).append(member["host"])
+                by_problem.setdefault((service["name"], problem), []).append(member["host"])
     errors: dict[str, list[str]] = {}
     for host in status["hosts"]:
         if host["error"]:
@@ -138,19 +141,19 @@ def _problems(status: Entry) -> list[str]:
         *(f"{human.some(hosts)} (?): {error}" for error, hosts in errors.items()),
         *(
             f"{name}{f' on {human.some(hosts)}' if hosts else ''}: {problem}"
-            for (name, problem), hosts in found.items()
+            for (name, problem), hosts in by_problem.items()
         ),
     ]
 
 
 def wrapped(text: str, width: int, first: str = "", indent: int = 0) -> list[str]:
-    """Wrap a text between words. Control characters, which a server's response may hold, become spaces."""
+    """Wrap text at word boundaries. Control characters, which a server's response may contain, become spaces."""
     plain = " ".join("".join(char if char.isprintable() else " " for char in text).split())
     return textwrap.wrap(plain, width, initial_indent=first, subsequent_indent=" " * indent, break_on_hyphens=False)
 
 
 def lines(status: Entry, width: int = 80, notes: Sequence[str] = ()) -> list[str]:
-    """Return the screen. notes: further problems to list."""
+    """Return the lines of the status screen. notes: additional problems to list."""
     width = max(width, 40)
     facts = [line for label, text in _facts(status) for line in wrapped(text, width, label.ljust(LABEL), LABEL)]
     problems = _problems(status)

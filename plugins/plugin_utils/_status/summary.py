@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Add up what the hosts reported: each service is healthy, degraded or down. Pure."""
+"""Aggregation of host reports into a state per service: healthy, degraded or down. Pure functions."""
 
 from __future__ import annotations
 
@@ -13,15 +13,15 @@ from ansible_collections.holdfast.platform.plugins.plugin_utils._runs import hum
 from ansible_collections.holdfast.platform.plugins.plugin_utils._services.catalogue import Service
 
 STATES = ("healthy", "degraded", "down")
-#: Seconds before its expiry from which a certificate is a problem, as for the alert.
+#: A certificate that expires within this many seconds is a problem. The alert uses the same threshold.
 CERTIFICATE_WARNING = 7 * 86400
-#: What each host returned from the action `status`, by host.
+#: The result of the action `status`, by host.
 Survey = Mapping[str, Mapping[str, Any]]
 Entry = dict[str, Any]
 
 
 def member_state(result: Mapping[str, Any], service: str) -> str:
-    """Return healthy, degraded, down or unreachable; empty when the host has nothing of the service to check."""
+    """Return healthy, degraded, down or unreachable, or an empty string if the host has no member to check."""
     if service not in result["members"]:
         return "unreachable" if result["error"] and service in result["expected"] else ""
     report = result["members"][service]
@@ -29,14 +29,16 @@ def member_state(result: Mapping[str, Any], service: str) -> str:
 
 
 def _members(service: str, survey: Survey) -> list[Entry]:
-    reports = {host: one["members"].get(service, {}) for host, one in survey.items() if member_state(one, service)}
-    lags = {name: lag for one in reports.values() for name, lag in one.get("lags", {}).items()}
-    newest = next((one["position"] for one in reports.values() if one.get("leader")), None)
-    found = []
+    reports = {
+        host: entry["members"].get(service, {}) for host, entry in survey.items() if member_state(entry, service)
+    }
+    lags = {name: lag for entry in reports.values() for name, lag in entry.get("lags", {}).items()}
+    newest = next((entry["position"] for entry in reports.values() if entry.get("leader")), None)
+    members = []
     for host, report in reports.items():
         behind = None if newest is None or report.get("position") is None else max(0, newest - report["position"])
         lag = lags.get(host, behind) if report.get("serving") and not report["leader"] else None
-        found.append(
+        members.append(
             {
                 "host": host,
                 "zone": survey[host]["zone"],
@@ -47,33 +49,33 @@ def _members(service: str, survey: Survey) -> list[Entry]:
                 "problems": list(report.get("problems", ())),
             }
         )
-    return sorted(found, key=lambda one: (one["zone"], one["host"]))
+    return sorted(members, key=lambda entry: (entry["zone"], entry["host"]))
 
 
 def _outage(service: Service, members: Sequence[Entry], reports: Sequence[Mapping[str, Any]], *, complete: bool) -> str:
-    """Return why the service as a whole does not serve; empty when it does. complete: every member was asked."""
-    serving = [one for one in members if one["state"] in ("healthy", "degraded")]
+    """Return why the entire service is down, or an empty string if it is up. complete: every member was queried."""
+    serving = [member for member in members if member["state"] in ("healthy", "degraded")]
     if not serving:
         return "no member is reachable" if not reports else "no member is serving"
     if not complete:
         return ""
     if any(report["leader"] is not None for report in reports):
-        return "" if any(one["leader"] for one in members) else "no reachable member is the leader"
+        return "" if any(member["leader"] for member in members) else "no reachable member is the leader"
     if service.kind == "quorum" and len(serving) <= len(members) // 2:
         return f"no quorum: {len(serving)} of {len(members)} members are serving"
     return ""
 
 
 def _backup(service: str, survey: Survey, now: float, *, complete: bool) -> tuple[float | None, list[str]]:
-    """Return the time of the last backup, and what is wrong. Any member may have made the last one."""
-    attempts = [one for result in survey.values() for one in result["backups"] if one["service"] == service]
-    last = max(filter(None, (one["succeeded"] for one in attempts)), default=None)
+    """Return the time of the last backup and any backup problems. The last backup may have run on any member."""
+    attempts = [attempt for result in survey.values() for attempt in result["backups"] if attempt["service"] == service]
+    last = max(filter(None, (attempt["succeeded"] for attempt in attempts)), default=None)
     if not attempts or not complete:
         return last, []
-    latest = max(one["recorded"] for one in attempts)
-    attempts = [one for one in attempts if one["recorded"] == latest]
-    problems = [f"the last backup to {one['repository']} failed" for one in attempts if not one["ok"]]
-    interval = max(one["interval"] or 6 * 3600 for one in attempts)
+    latest = max(attempt["recorded"] for attempt in attempts)
+    attempts = [attempt for attempt in attempts if attempt["recorded"] == latest]
+    problems = [f"the last backup to {attempt['repository']} failed" for attempt in attempts if not attempt["ok"]]
+    interval = max(attempt["interval"] or 6 * 3600 for attempt in attempts)
     if last and now - last > 2 * interval + 3600:
         problems.append(f"the last backup is {human.duration(now - last)} old")
     return last, problems
@@ -85,25 +87,25 @@ def _time(seconds: float | None) -> str | None:
 
 def _service(service: Service, survey: Survey, site: Mapping[str, Any]) -> Entry | None:
     members, now = _members(service.name, survey), site["now"]
-    reports = [one["members"][service.name] for one in survey.values() if service.name in one["members"]]
+    reports = [entry["members"][service.name] for entry in survey.values() if service.name in entry["members"]]
     if not members or (service.everywhere and not reports):
         return None
     complete = survey.keys() >= set(site["carriers"][service.name])
     outage = _outage(service, members, reports, complete=complete)
     problems = [outage] if outage else []
-    leaders = [one["host"] for one in members if one["leader"]]
+    leaders = [entry["host"] for entry in members if entry["leader"]]
     if len(leaders) > 1 and not any(report["sharded"] for report in reports):
         problems.append(f"several members claim to be the leader: {', '.join(leaders)}")
     last, overdue = _backup(service.name, survey, now, complete=complete and len(reports) == len(members))
     problems += overdue
-    expiries = [(one["certificates"].get(service.name), host) for host, one in survey.items()]
+    expiries = [(entry["certificates"].get(service.name), host) for host, entry in survey.items()]
     expires, holder = min(((when, host) for when, host in expiries if when is not None), default=(None, ""))
     if expires is not None and expires - now < CERTIFICATE_WARNING:
-        left = f"expires in {human.duration(expires - now)}" if expires > now else "has expired"
-        problems.append(f"the certificate on {holder} {left if expires else 'cannot be read'}")
+        expiry_text = f"expires in {human.duration(expires - now)}" if expires > now else "has expired"
+        problems.append(f"the certificate on {holder} {expiry_text if expires else 'cannot be read'}")
     if failed := site["failed"].get(service.name):
         problems.append(f"verification failed on {human.some(failed)}")
-    healthy = not problems and all(one["state"] == "healthy" for one in members)
+    healthy = not problems and all(entry["state"] == "healthy" for entry in members)
     return {
         "name": service.name,
         "state": "down" if outage else "healthy" if healthy else "degraded",
@@ -119,12 +121,12 @@ def _service(service: Service, survey: Survey, site: Mapping[str, Any]) -> Entry
 
 
 def _alerts(survey: Survey) -> list[Entry] | None:
-    """Return the firing alerts, critical ones first; None when no Alertmanager answered."""
-    lists = [one["alerts"] for result in survey.values() for one in result["members"].values()]
-    if all(one is None for one in lists):
+    """Return the firing alerts, critical ones first, or None if no Alertmanager responded."""
+    lists = [entry["alerts"] for result in survey.values() for entry in result["members"].values()]
+    if all(entry is None for entry in lists):
         return None
-    found = {alert["id"]: dict(alert) for one in lists for alert in one or ()}
-    return sorted(found.values(), key=lambda one: (one["severity"] != "critical", one["name"], one["host"]))
+    by_id = {alert["id"]: dict(alert) for entry in lists for alert in entry or ()}
+    return sorted(by_id.values(), key=lambda entry: (entry["severity"] != "critical", entry["name"], entry["host"]))
 
 
 def restore_tests(records: Iterable[Mapping[str, Any]]) -> dict[str, float]:
@@ -139,14 +141,19 @@ def restore_tests(records: Iterable[Mapping[str, Any]]) -> dict[str, float]:
 def summarize(services: Iterable[Service], survey: Survey, site: Mapping[str, Any]) -> Entry:
     """Return the status of a site, as `--json` prints it.
 
-    site: `name`, `now` (epoch), `carriers` (all hosts of each service, asked or not), `restore_tests` (epoch by
+    site: `name`, `now` (epoch), `carriers` (all hosts of each service, queried or not), `restore_tests` (epoch by
     service) and `failed` (hosts by service on which `verify` failed).
     """
     entries = [entry for service in services if (entry := _service(service, survey, site))]
     alerts = _alerts(survey)
     hosts = [
-        {"name": host, "zone": one["zone"], "error": one["error"] or None, "reboot_needed": one["reboot"] or None}
-        for host, one in sorted(survey.items())
+        {
+            "name": host,
+            "zone": result["zone"],
+            "error": result["error"] or None,
+            "reboot_needed": result["reboot"] or None,
+        }
+        for host, result in sorted(survey.items())
     ]
     states = [entry["state"] for entry in entries]
     critical = any(alert["severity"] == "critical" for alert in alerts or ())

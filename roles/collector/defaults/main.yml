@@ -1,30 +1,30 @@
 ---
-# Further files, and what their lines go by as `service`, for programs that Holdfast does not run: {/var/log/shop/*.log: shop}.
+# Additional log files of applications that Holdfast does not manage, mapped to their `service` name: {/var/log/shop/*.log: shop}.
 collector_files: {}
 
-# Where programs send traces, and logs if they like, by OTLP. 0.0.0.0 is for the nodes of Kubernetes, whose pods come from elsewhere.
+# Listen address for OTLP traces and, optionally, logs from applications. Use 0.0.0.0 on Kubernetes nodes, because pods connect from other addresses.
 collector_listen: 127.0.0.1
 
-# Duration from which a request counts as slow, in milliseconds or with a unit such as 2s. Traces of slow requests are kept, as are those of failed ones.
+# Latency threshold for slow requests, in milliseconds or with a unit such as 2s. Traces of slow and failed requests are always kept.
 collector_slow: 1000
 
-# Percent of the other requests whose traces are kept, too.
+# Percentage of all other requests whose traces are sampled.
 collector_share: 10.0
 
-# Disk space for logs that cannot be sent yet, in MiB or with a unit such as 2GiB. When it is full, they wait where they were written.
+# Disk space for queuing logs that cannot be sent yet, in MiB or with a unit such as 2GiB. When the queue is full, logs wait at their source.
 collector_queue: 1024
 
-# How long `verify` waits for a test line of this host to arrive, in seconds or with a unit such as 5m.
+# Time that `verify` waits for this host's test record to arrive, in seconds or with a unit such as 5m.
 collector_verify_timeout: 90
 
-# Members of Elasticsearch: `name` and `address` each. By default those of the site.
+# Elasticsearch members, each with `name` and `address`. Defaults to the site's members.
 collector_elasticsearch_members: "{{ lookup('holdfast.platform.hosts', 'elasticsearch') }}"
 
-# Members of Loki, where the site keeps its lines there. By default the group `loki`.
+# Loki members, if the site stores its logs in Loki. Defaults to the group `loki`.
 collector_loki_members: "{{ lookup('holdfast.platform.hosts', 'loki') }}"
 
-# Whose lines they are, where several sites share one Loki.
+# Loki tenant ID, for sites that share one Loki cluster.
 collector_loki_tenant: ""
 
-# Where the program comes from; without it the controller brings it.
+# URL of the artifact mirror to download the collector binary from. If empty, the controller uploads the binary.
 collector_mirror_url: ""

@@ -1,18 +1,18 @@
 ---
-# What the rest of the house knows of the program that sends each host's lines to where the site keeps them.
-title: Collector of logs and traces
+# Service descriptor for the collector, which ships each host's logs to the site's log backend.
+title: Log and trace collector
 kind: stateless
 everywhere: [logs, loki]
 after: [base, logs, loki]
 ports:
-  metrics: {number: 8889, beside: [prometheus]}      # what programs of this host count, and have told it
-  otlp: {number: 4318, closed: true, beside: [jaeger, prometheus]}      # for programs on the host itself, and in its pods
+  metrics: {number: 8889, beside: [prometheus]}      # metrics that this host's applications sent to the collector
+  otlp: {number: 4318, closed: true, beside: [jaeger, prometheus]}      # for applications on the host and in its pods
   otlp_grpc: {number: 4317, closed: true, beside: [jaeger, prometheus]}
 flows:
   - {from: pods, to: otlp}
   - {from: pods, to: otlp_grpc}
 certificates:
-  collector: {owner: root, usage: [server, client], ports: [metrics]}    # as a client, to Loki
+  collector: {owner: root, usage: [server, client], ports: [metrics]}    # also the client certificate for Loki
 connects: {elasticsearch: http, loki: http}
 reads: [logs/writer]
 metrics: {port: metrics}

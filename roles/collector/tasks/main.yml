@@ -1,5 +1,5 @@
 ---
-- name: Send what this host says, at a site that keeps it
+- name: Deploy the collector if the site has a log backend
   when: __collector_asked
   block:
     - name: Check the paths of the log files
@@ -10,7 +10,7 @@
           outside /var/log must not contain spaces, quotes, backslashes, colons, % or $
         quiet: true
 
-    - name: Install the program
+    - name: Install the collector binary
       holdfast.platform.artifact:
         names: [collector]
         url: "{{ collector_mirror_url }}"
@@ -18,7 +18,7 @@
         lock: "{{ mirror_lock | default(omit) }}"
       register: __collector_program
 
-    # Read anew for each connection.
+    # The collector rereads the certificate for each connection.
     - name: Issue the certificate
       holdfast.platform.certificate:
         service: collector
@@ -28,11 +28,11 @@
       holdfast.platform.bundle:
         name: collector
         files: "{{ __collector_files }}"
-        directories: {/var/lib/holdfast/collector: {}, /var/lib/holdfast/collector/metrics: {}}   # others look for the figures
+        directories: {/var/lib/holdfast/collector: {}, /var/lib/holdfast/collector/metrics: {}}   # other services read the metrics here
         validate: [[/usr/local/bin/holdfast-collector, validate, "--config={{ __collector_directory }}/collector.json"]]
       register: __collector_bundle
 
-    - name: Run it
+    - name: Start or restart the collector
       holdfast.platform.member:
         service: collector
         units: ["{{ __collector_unit }}", "{{ __collector_timer }}"]

@@ -1,13 +1,13 @@
 ---
-- name: Check the collector, at a site that keeps logs
+- name: Check the collector if the site has a log backend
   when: __collector_asked
   block:
-    - name: Choose the test line
+    - name: Generate the test record
       ansible.builtin.set_fact:
         __collector_marker: "delivery check {{ now().strftime('%s%f') }}"
       run_once: true
 
-    - name: Check the unit and its log files
+    - name: Check the collector unit and its log files
       holdfast.platform.collector_health:
         unit: "{{ __collector_unit }}"
         files: "{{ __collector_patterns }}"
@@ -15,7 +15,7 @@
       register: __collector_health
 
     # The next task reports the result, for each host separately.
-    - name: Wait for the test line of each host
+    - name: Wait for the test record of each host
       holdfast.platform.logs:
         state: verified
         hosts: "{{ __collector_marked }}"
@@ -34,7 +34,7 @@
       ansible.builtin.assert:
         that: inventory_hostname not in __collector_search.silent | default([inventory_hostname])
         fail_msg: >-
-          {{ 'log delivery has stalled: a test line did not arrive within ' ~ __collector_timeout ~ ' s. See journalctl -u holdfast-collector'
-          if __collector_search.silent is defined else 'cannot search the logs: ' ~ __collector_search.msg | default('no answer') }}
+          {{ 'log delivery has stalled: a test record did not arrive within ' ~ __collector_timeout ~ ' s. See journalctl -u holdfast-collector'
+          if __collector_search.silent is defined else 'cannot search the logs: ' ~ __collector_search.msg | default('no response') }}
         quiet: true
       when: __collector_backend_hosts | length > 0

@@ -1,5 +1,5 @@
 ---
-# Where the site keeps no logs, there is nothing to send.
+# The collector runs only if the site has a log backend.
 __collector_asked: "{{ __collector_stored or __collector_loki }}"
 __collector_stored: "{{ lookup('holdfast.platform.hosts', 'logs') | length > 0 }}"
 __collector_loki: "{{ lookup('holdfast.platform.hosts', 'loki') | length > 0 }}"
@@ -9,9 +9,9 @@ __collector_timer: holdfast-collector-refresh.timer
 __collector_directory: /etc/holdfast/collector
 __collector_pki: /etc/holdfast/pki/collector
 __collector_store: /var/lib/holdfast/collector
-# Nor for traces, where nobody shows them.
+# Traces are collected only if the site has Jaeger.
 __collector_traced: "{{ lookup('holdfast.platform.hosts', 'jaeger') | length > 0 }}"
-# And for figures, where nobody asks for them.
+# Metrics are collected only if something scrapes them.
 __collector_counted: "{{ lookup('holdfast.platform.sources', 'collector', 'metrics') | length > 0 }}"
 __collector_heard: "{{ __collector_traced or __collector_counted }}"
 __collector_port: "{{ lookup('holdfast.platform.port', 'elasticsearch', 'http') }}"
@@ -19,7 +19,7 @@ __collector_self: "{{ lookup('holdfast.platform.hosts', 'collector') | selectatt
 
 __collector_files:
   /etc/holdfast/collector/collector.json: {unit: "{{ __collector_unit }}", effect: restart, content: "{{ __collector_configuration | to_json }}"}
-  # Read anew when it changes.
+  # The collector reloads this file when it changes.
   /etc/holdfast/collector/login.json:
     mode: "0600"
     effect: none
@@ -32,7 +32,7 @@ __collector_files:
   /usr/local/lib/holdfast/collector-refresh: {mode: "0755", effect: none}
 __collector_login: "{{ lookup('holdfast.platform.credentials', [{'secret': 'logs/writer', 'user': 'holdfast-logs', 'login': {}}]) | first }}"
 
-# What the services of this host have to say, and where.
+# The log sources of this host's services.
 __collector_sources: "{{ lookup('holdfast.platform.logs') }}"
 __collector_read: "{{ __collector_sources.files | combine(__collector_sources.audit, collector_files) }}"
 __collector_patterns: "{{ __collector_read | list + __collector_sources.containers }}"
@@ -45,7 +45,7 @@ __collector_invalid: "{{ __collector_patterns | reject('match', '/') + __collect
 
 __collector_configuration:
   extensions:
-    # Or a host that loses its power may lose what waits.
+    # Without fsync, a power failure could lose queued records.
     file_storage: {directory: "{{ __collector_store }}", fsync: true, compaction: {on_start: true, directory: "{{ __collector_store }}"}}
   receivers: >-
     {{ {'journald': __collector_journal} | combine(__collector_file_receivers, {'otlp': __collector_otlp} if __collector_heard else {}) }}
@@ -81,7 +81,7 @@ __collector_to_loki:
   tenant: "{{ collector_loki_tenant }}"
 __collector_traces: {receivers: [otlp], processors: [memory_limiter, tail_sampling], exporters: [elasticsearch]}
 __collector_metrics: {receivers: [otlp], processors: [memory_limiter], exporters: [prometheus]}
-# What programs count, for Prometheus to ask for. The files are read anew.
+# The endpoint from which Prometheus scrapes application metrics. The TLS files are reloaded.
 __collector_figures:
   endpoint: "{{ __collector_self.address }}:{{ lookup('holdfast.platform.port', 'collector', 'metrics') }}"
   tls:
@@ -95,7 +95,7 @@ __collector_otlp:
   protocols:
     grpc: {endpoint: "{{ collector_listen }}:{{ lookup('holdfast.platform.port', 'collector', 'otlp_grpc') }}"}
     http: {endpoint: "{{ collector_listen }}:{{ lookup('holdfast.platform.port', 'collector', 'otlp') }}"}
-# Each host decides by what it sees of a request, and all alike about the others: the share goes by the trace's id.
+# Each host samples by its own spans of a request. Probabilistic sampling uses the trace ID, so all hosts select the same traces.
 __collector_sampling:
   decision_wait: 5s
   num_traces: 10000
@@ -111,7 +111,7 @@ __collector_each_file:
   retry_on_failure: {enabled: true, max_elapsed_time: 0}
   include_file_name: false
   include_file_record_offset: true
-  # What begins with an underscore is not stored. It tells lines that say the same from one that is read again.
+  # Attributes that start with an underscore are not stored. The offset distinguishes identical lines from a line that is read twice.
   operators: [{type: move, from: 'attributes["log.file.record_offset"]', to: attributes._offset}]
 __collector_file_receivers: >-
   {%- set found = {} -%}
@@ -123,7 +123,7 @@ __collector_file_receivers: >-
   {%- set _ = found.update({'file_log/containers': __collector_each_file | combine(__collector_containers)}) -%}
   {%- endif -%}
   {{ found }}
-# What containers print, as the runtime keeps it, goes by the container's name; with its pod and namespace.
+# Container output in the runtime's log format. The service is the container name, with the pod and namespace as attributes.
 __collector_containers:
   include: "{{ __collector_sources.containers }}"
   include_file_path: true
@@ -139,7 +139,7 @@ __collector_containers:
     - {type: remove, field: 'attributes["log.file.path"]'}
     - "{{ __collector_each_file.operators | first }}"
 
-# The delivery check of `verify`. A host of the log backend runs the search, because other hosts must not get the password to read logs.
+# The delivery check of `verify`. A host of the log backend runs the search, because other hosts must not get the password for reading logs.
 __collector_timeout: "{{ collector_verify_timeout | holdfast.platform.typed('collector_verify_timeout') }}"
 __collector_backend_hosts: "{{ groups['loki' if __collector_loki else 'logs'] | default([]) }}"
 __collector_marked: >-

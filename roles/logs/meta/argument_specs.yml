@@ -1,12 +1,12 @@
 ---
 argument_specs:
   main:
-    short_description: Keep what all hosts say
+    short_description: Store the logs of all hosts in Elasticsearch
     description: The variables of defaults/main.yml, with their types.
     options:
       logs_keep:
-        description: 'Retention by tier, in days or with a unit such as 12w: `short` is debug logs, `audit` logins and sudo,
-          `long` all other logs, and `traces`. A tier that is left out keeps its default.'
+        description: 'Retention by tier, in days or with a unit such as 12w: `short` for debug logs, `audit` for logins and
+          sudo, `long` for all other logs, and `traces`. An omitted tier keeps its default.'
         type: dict
         default:
           short: 7
@@ -14,8 +14,8 @@ argument_specs:
           audit: 365
           traces: 7
       logs_max_size:
-        description: Disk space for all logs and traces with their replicas, such as 200GiB. Above it the oldest days are
-          deleted early, except audit logs.
+        description: Disk space limit for all logs and traces including replicas, such as 200GiB. Above it, the oldest days
+          are deleted early, except audit logs.
         type: raw
         default: unlimited
       logs_replicas:
@@ -23,11 +23,11 @@ argument_specs:
         type: raw
         default: 1
       logs_elasticsearch_members:
-        description: 'Members of Elasticsearch: `name` and `address` each. By default those of the site.'
+        description: Elasticsearch members, each with `name` and `address`. Defaults to the site's members.
         type: list
         elements: dict
       logs_rotation_phase:
-        description: Phase that the verb rotate carries out.
+        description: Rotation phase that the `rotate` entry point runs. Set by playbooks/rotate.yml.
         type: str
         choices:
           - added
@@ -37,10 +37,10 @@ argument_specs:
           - retired
         default: added
   verify:
-    short_description: Check that the lines of all hosts arrive
-    description: Reads only. Takes the variables of the entry point main.
+    short_description: Check that logs arrive from all hosts
+    description: Read-only. Takes the variables of the entry point main.
     options: {}
   rotate:
-    short_description: The part of the logs in a rotation
-    description: Takes the variables of the entry point main. Can be run any number of times.
+    short_description: Run the logs service's steps of a secret rotation
+    description: Idempotent. Takes the variables of the entry point main.
     options: {}

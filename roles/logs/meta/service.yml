@@ -1,13 +1,13 @@
 ---
-# What the rest of the house knows of the site's logs. Every host sends its lines to Elasticsearch; members of this service keep order there.
+# Service descriptor for the site's logs. Every host ships its logs to Elasticsearch, and the members of this service manage the indices.
 title: Logs and traces
 tier: data
 kind: stateless
 after: [elasticsearch]
 secrets:
-  writer: {length: 32, rotation: alternate}    # what each host sends its lines with
-  reader: {length: 32, rotation: alternate}    # what Jaeger reads traces with
-  keeper: {length: 32, rotation: alternate}    # what reads all, and removes what is old
+  writer: {length: 32, rotation: alternate}    # for hosts to send logs
+  reader: {length: 32, rotation: alternate}    # for Jaeger to read traces
+  keeper: {length: 32, rotation: alternate}    # for reading everything and deleting expired indices
 connects: {elasticsearch: http}
 reads: [elasticsearch/admin]
 types:

@@ -1,5 +1,5 @@
 ---
-- name: Tell Elasticsearch how lines are kept, and who writes them
+- name: Configure the index templates, roles and users in Elasticsearch
   holdfast.platform.elasticsearch_state:
   module_defaults:
     holdfast.platform.elasticsearch_state: "{{ __logs_access | combine(__logs_admin, __logs_state) }}"
@@ -21,7 +21,7 @@
     files: "{{ dict(__logs_modules | product([{'template': '_module.j2'}])) | combine(__logs_files) }}"
   register: __logs_bundle
 
-- name: Run what removes old lines
+- name: Start the log retention timer
   holdfast.platform.member:
     service: logs
     units: ["{{ __logs_timer }}"]

@@ -1,5 +1,5 @@
 ---
-- name: Check that the lines of all hosts arrive
+- name: Check that logs arrive from all hosts
   holdfast.platform.logs:
     state: verified
     hosts: "{{ lookup('holdfast.platform.hosts', 'site') | map(attribute='name') }}"

@@ -9,7 +9,7 @@ __logs_admin:
 __logs_keep: "{{ logs_keep | holdfast.platform.typed('logs_keep') }}"
 __logs_replicas: "{{ logs_replicas | holdfast.platform.typed('logs_replicas') }}"
 
-# What Elasticsearch has to know: how lines are stored, who writes them, and who reads and removes them.
+# Elasticsearch objects: the index templates, and the roles and users that write, read and delete logs.
 __logs_state:
   owner: logs
   index_templates: "{{ {'holdfast-logs': __logs_template, 'holdfast-traces': __logs_traces_template} }}"
@@ -28,13 +28,13 @@ __logs_template:
   template:
     settings: {number_of_shards: 1, number_of_replicas: "{{ __logs_replicas }}", codec: best_compression}
     mappings:
-      subobjects: false      # a field may be called like the beginning of another one
+      subobjects: false      # one field name may be a prefix of another
       dynamic_templates:
         - words: {match_mapping_type: string, mapping: {type: keyword, ignore_above: 8000}}
       properties:
         "@timestamp": {type: date_nanos}
         message: {type: text}
-# What Jaeger asks for: words as a whole, and which of them belong together.
+# The mappings that Jaeger queries need: keywords for exact matches, and nested objects that keep each tag's key and value together.
 __logs_traces_template:
   index_patterns: [holdfast-traces-*]
   priority: 500
@@ -60,13 +60,13 @@ __logs_files:
     content: "{{ __logs_access | combine(__logs_keeper_settings) | to_json }}"
   /etc/systemd/system/holdfast-logs.*: {unit: "{{ __logs_timer }}", effect: restart}
 __logs_programs: /usr/local/lib/holdfast/logs
-# What removes old lines is the collection's own code: what is tested is what runs.
+# The retention job runs the collection's own code, so the deployed code is the tested code.
 __logs_modules: >-
   {{ ['_cluster/members', '_cluster/rest', '_elasticsearch/client', '_host/run', '_logs/keeping']
   | map('regex_replace', '^', __logs_programs ~ '/ansible_collections/holdfast/platform/plugins/module_utils/')
   | map('regex_replace', '$', '.py') }}
 
-# What hosts log in with, and where.
+# Connection details and credentials for clients.
 __logs_login:
   kind: elasticsearch
   name: "elasticsearch.{{ site_domain | default('internal') }}"

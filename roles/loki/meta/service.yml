@@ -1,5 +1,5 @@
 ---
-# What the rest of the house knows of Loki, which keeps what all hosts say.
+# Service descriptor for Loki, which stores the logs of all hosts.
 title: Loki
 tier: data
 kind: replicated

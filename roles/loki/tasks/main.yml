@@ -1,15 +1,15 @@
 ---
-- name: Make sure that lines have a place that all members share
+- name: Check that shared log storage is configured
   ansible.builtin.assert:
     that: loki_storage | length == 1
     fail_msg: >-
-      loki_storage has to name one place, such as {filesystem: {chunks_directory: /srv/logs, rules_directory: /srv/logs/rules}},
-      which all members share
+      loki_storage must define exactly one storage backend that all members share, such as
+      {filesystem: {chunks_directory: /srv/logs, rules_directory: /srv/logs/rules}}
     quiet: true
 
 - name: Install the packages
   holdfast.platform.packages:
-    names: [loki=3.*]       # Debian's own package of that name is a program for genetics
+    names: [loki=3.*]       # Debian's own package with this name is a genetics tool
     users: [loki]
 
 - name: Issue the certificates
@@ -32,7 +32,7 @@
   failed_when: false
   register: __loki_probe
 
-# New and broken members come first: the guard lets no other member restart while one is down.
+# Start new and broken members first: the guard blocks restarts of other members while one is down.
 - name: Start the members that are down
   holdfast.platform.member: &member
     service: loki

@@ -5,7 +5,7 @@
     tasks_from: leaving.yml
   vars: {leaving_key: loki_remove_member}
 
-- name: Take the member out of the ring
+- name: Remove the member from the ring
   holdfast.platform.loki_member:
     state: absent
     name: "{{ loki_remove_member }}"

@@ -1,10 +1,10 @@
 ---
-- name: Check the member
+- name: Check the health of the Loki member
   holdfast.platform.host_health:
     units: ["{{ __loki_unit }}"]
     urls: ["{{ __loki_ready | combine({'says': 'Loki is not ready'}) }}"]
 
-- name: Check that the lines of all hosts arrive
+- name: Check that logs arrive from all hosts
   holdfast.platform.logs:
     state: verified
     store: loki

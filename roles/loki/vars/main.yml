@@ -17,10 +17,10 @@ __loki_keep: "{{ loki_keep | holdfast.platform.typed('loki_keep') }}"
 
 __loki_files:
   /etc/loki/config.yml: {group: loki, mode: "0640", content: "{{ __loki_configuration | combine(loki_settings, recursive=true) | to_nice_yaml(indent=2) }}"}
-  /etc/systemd/system/loki.service.d/*: {effect: none}      # counts from the next start on
+  /etc/systemd/system/loki.service.d/*: {effect: none}      # takes effect at the next start
 __loki_directories: "{{ dict(loki_storage.filesystem | default({}) | dict2items | map(attribute='value') | product([{'owner': 'loki', 'group': 'loki'}])) }}"
 
-# Members show each other their certificates, whichever way they talk.
+# Members use mutual TLS for all protocols.
 __loki_server_tls:
   cert_file: "{{ __loki_pki }}/loki.crt"
   key_file: "{{ __loki_pki }}/loki.key"
@@ -42,7 +42,7 @@ __loki_configuration:
     grpc_listen_port: "{{ __loki_grpc | int }}"
     http_tls_config: "{{ __loki_server_tls }}"
     grpc_tls_config: "{{ __loki_server_tls }}"
-    graceful_shutdown_timeout: 5s       # the others' connections to it never end by themselves
+    graceful_shutdown_timeout: 5s       # the other members never close their connections
     log_level: warn
   common:
     path_prefix: /var/lib/loki
@@ -57,7 +57,7 @@ __loki_configuration:
   memberlist: "{{ __loki_gossip | combine(__loki_client_tls) }}"
   ingester:
     lifecycler:
-      min_ready_duration: 3s      # the next member's turn comes when this one is ready
+      min_ready_duration: 3s      # the next member is updated once this one is ready
       readiness_check_ring_health: false      # otherwise no member becomes ready while the ring lists a dead one
   ingester_client: {grpc_client_config: "{{ __loki_client_tls }}"}
   frontend: {grpc_client_config: "{{ __loki_client_tls }}"}
@@ -66,7 +66,7 @@ __loki_configuration:
   compactor_grpc_client: "{{ __loki_client_tls }}"
   schema_config:
     configs: [{from: "2024-04-01", store: tsdb, object_store: "{{ __loki_store }}", schema: v13, index: {prefix: index_, period: 24h}}]
-  # One member at a time does it for all.
+  # Only one member at a time runs the compactor for the cluster.
   compactor: {working_directory: /var/lib/loki/compactor, retention_enabled: true, delete_request_store: "{{ __loki_store }}"}
   limits_config:
     deletion_mode: disabled      # every host has a client certificate, and could delete all logs through the API
@@ -74,7 +74,7 @@ __loki_configuration:
     retention_stream:
       - {selector: '{tier="short"}', priority: 1, period: "{{ __loki_keep.short * 24 }}h"}
       - {selector: '{tier="audit"}', priority: 1, period: "{{ __loki_keep.audit * 24 }}h"}
-    # What waited on hosts comes late, and fast.
+    # Logs that were queued on hosts arrive late and in bursts.
     reject_old_samples: false
     ingestion_rate_mb: 64
     ingestion_burst_size_mb: 128
@@ -83,7 +83,7 @@ __loki_configuration:
     max_line_size_truncate: true
     discover_log_levels: false
     discover_service_name: []
-    # A year of audit can be asked for at once.
+    # Allow a single query to cover a year of audit logs.
     max_query_length: 0s
     split_queries_by_interval: 24h
   analytics: {reporting_enabled: false}
@@ -92,7 +92,7 @@ __loki_gossip_port: "{{ lookup('holdfast.platform.port', 'loki', 'gossip') }}"
 __loki_zones: "{{ loki_members | map(attribute='zone') | unique }}"
 __loki_gossip:
   node_name: "{{ __loki_self.name }}"
-  randomize_node_name: false      # or the others look for a member under the name that it had before its restart
+  randomize_node_name: false      # otherwise, peers keep looking for a restarted member under its previous name
   bind_addr: ["{{ __loki_self.address }}"]
   bind_port: "{{ __loki_gossip_port | int }}"
   join_members: "{{ loki_members | holdfast.platform.endpoints(__loki_gossip_port) | map('regex_replace', '^https://', '') }}"
