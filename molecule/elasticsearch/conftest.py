@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The cluster, as this scenario's tests use it."""
+"""Fixtures for the Elasticsearch scenario."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ from tests.waiting import eventually
 
 MEMBERS = ("data-a1", "data-b1", "data-c1")
 APP = "app-c1"
-#: Leaves what a host has that never had the service, packages aside.
+#: Resets a host to its state before the first deployment, except for the packages.
 EMPTY = (
     "systemctl disable -q --now elasticsearch holdfast-backup-elasticsearch.timer;"
     " rm -rf /var/lib/elasticsearch/* /var/lib/holdfast/{elasticsearch,backup/elasticsearch}"
@@ -27,53 +27,53 @@ EMPTY = (
 
 
 class Search(Elasticsearch):
-    """The cluster of a running lab, with what tests do to it."""
+    """The lab's cluster, with test helpers."""
 
     @property
     def shop(self) -> tuple[str, str]:
-        """What the program on the application host finds in its file."""
-        found = json.loads(self.lab.run(APP, "cat /etc/shop/elasticsearch.json"))
-        return found["user"], found["password"]
+        """The user and password in the application host's credential file."""
+        credentials = json.loads(self.lab.run(APP, "cat /etc/shop/elasticsearch.json"))
+        return credentials["user"], credentials["password"]
 
     def ask(
         self, path: str, method: str = "GET", body: Any = None, *, host: str = MEMBERS[0], login: tuple[str, str]
     ) -> tuple[int, Any]:
-        """Status and answer that a member gives to a program on the application host."""
+        """Send a request from the application host, and return the status and the response."""
         return self.request(APP, host, login, path, method=method, body=body)
 
     def known(self, path: str, host: str = MEMBERS[0]) -> Any:
-        """What a member tells the administrator."""
-        status, answer = self.ask(path, host=host, login=self.admin)
-        assert status == 200, answer
-        return answer
+        """Send a GET request as the administrator, and return the response."""
+        status, response = self.ask(path, host=host, login=self.admin)
+        assert status == 200, response
+        return response
 
     def index(self, name: str, *items: str) -> None:
-        """Let the program store documents."""
+        """Index documents as the application user."""
         for item in items:
-            where = f"/{name}/_doc/{item}?refresh=true&wait_for_active_shards=2&timeout=30s"
-            status, answer = self.ask(where, "PUT", {"item": item}, login=self.shop)
-            assert status in (200, 201), answer
+            endpoint = f"/{name}/_doc/{item}?refresh=true&wait_for_active_shards=2&timeout=30s"
+            status, response = self.ask(endpoint, "PUT", {"item": item}, login=self.shop)
+            assert status in (200, 201), response
 
     def items(self, name: str, host: str = MEMBERS[0]) -> set[str]:
-        """What the program finds."""
-        status, answer = self.ask(f"/{name}/_search?size=1000", host=host, login=self.shop)
-        assert status == 200, answer
-        return {hit["_source"]["item"] for hit in answer["hits"]["hits"]}
+        """Return the items that the application user finds in an index."""
+        status, response = self.ask(f"/{name}/_search?size=1000", host=host, login=self.shop)
+        assert status == 200, response
+        return {hit["_source"]["item"] for hit in response["hits"]["hits"]}
 
     def drop(self, name: str) -> None:
         """Delete an index, as the administrator."""
         assert self.ask(f"/{name}?ignore_unavailable=true", "DELETE", login=self.admin)[0] == 200
 
     def whole(self) -> None:
-        """Wait until all members are there, with all copies."""
-        eventually(lambda: not self.trouble(), 240, "the cluster is whole")
+        """Wait until all members have joined and the cluster is green."""
+        eventually(lambda: not self.trouble(), 240, "the cluster is healthy")
 
     def began(self, host: str) -> str:
-        """When a member's server began."""
+        """Return the start time of a member's server process."""
         return self.lab.run(host, "systemctl show -P ExecMainStartTimestampMonotonic elasticsearch").strip()
 
     def play(self, name: str, *options: str) -> subprocess.CompletedProcess[str]:
-        """Run one of the site's playbooks, for Elasticsearch alone."""
+        """Run a playbook with the elasticsearch tag."""
         return self.lab.play(ROOT / "playbooks" / f"{name}.yml", "--tags", "elasticsearch", *options)
 
 

@@ -1,5 +1,5 @@
 ---
-# Elasticsearch across three zones: it forms, and an application indexes and searches over TLS.
+# Elasticsearch across three zones: the cluster bootstraps, and an application indexes and searches over TLS.
 scenario:
   name: elasticsearch
   test_sequence:

@@ -6,20 +6,20 @@ from __future__ import annotations
 
 
 class ModuleDocFragment:
-    """Options of every module that talks to Elasticsearch."""
+    """Connection options of the Elasticsearch modules."""
 
     DOCUMENTATION = r"""
 options:
   members:
-    description: Names of the members, and the base URL of each one's interface, such as V(https://10.77.1.11:9200).
+    description: Mapping of member names to the base URLs of their REST APIs, such as V(https://10.77.1.11:9200).
     type: dict
     required: true
   ca:
-    description: File of the authorities that the members' certificates are checked against.
+    description: Path of the CA bundle that verifies the members' certificates.
     type: path
     required: true
   user:
-    description: Who administers the cluster.
+    description: Name of the cluster administrator.
     type: str
     required: true
   password:

@@ -1,18 +1,18 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Check Elasticsearch objects of the inventory, and add those of files."""
+"""Validate the Elasticsearch objects in the inventory, and merge in those from files."""
 
 from __future__ import annotations
 
 DOCUMENTATION = r"""
 name: elasticsearch_objects
-short_description: Elasticsearch objects of one kind by name, from a variable and from files
+short_description: Merge Elasticsearch objects of one kind from a variable and from files
 version_added: 0.1.0
 author: [Holdfast founders (@holdfast)]
 description:
-  - Returns the objects as M(holdfast.platform.elasticsearch_state) takes them. Cluster settings get dotted names, and
-    repositories are checked.
+  - Returns the objects in the format of M(holdfast.platform.elasticsearch_state). Cluster settings are flattened to
+    dotted names, and repositories are validated.
   - A file holds either the body of one C(PUT) request, and is named after its object, or the response of a C(GET)
     request, with any number of objects.
 positional: kind, documents
@@ -22,7 +22,7 @@ options:
     type: dict
     required: true
   kind:
-    description: The option of M(holdfast.platform.elasticsearch_state) that they are for.
+    description: The option of M(holdfast.platform.elasticsearch_state) that takes the objects.
     type: str
     required: true
   documents:
@@ -84,29 +84,31 @@ def _of_file(kind: str, file: str, content: Any) -> dict[str, Any]:
 
 
 def _check_repository(name: str, body: Any) -> None:
-    where = f"elasticsearch_repositories.{name}"
+    location = f"elasticsearch_repositories.{name}"
     if not isinstance(body, Mapping) or not body.get("type"):
-        raise Failed(f"{where}: needs `type` and `settings`, like {{type: fs, settings: {{location: /srv/snapshots}}}}")
+        raise Failed(
+            f"{location}: needs `type` and `settings`, like {{type: fs, settings: {{location: /srv/snapshots}}}}"
+        )
     if unknown := sorted(map(str, set(body) - {"type", "settings", "uuid", "verify"})):
-        raise Failed(f"{where}.{unknown[0]}: unknown key; the options of a repository belong under `settings`")
+        raise Failed(f"{location}.{unknown[0]}: unknown key; the options of a repository belong under `settings`")
     settings = body.get("settings", {})
     if not isinstance(settings, Mapping):
-        raise Failed(f"{where}.settings: must be a mapping")
+        raise Failed(f"{location}.settings: must be a mapping")
     if body["type"] == "fs" and not (isinstance(settings.get("location"), str) and settings["location"]):
-        raise Failed(f"{where}.settings.location: a repository of type fs needs the path of a shared directory")
+        raise Failed(f"{location}.settings.location: a repository of type fs needs the path of a shared directory")
 
 
-def _merged(given: Mapping[str, Any], kind: str, documents: Sequence[Mapping[str, Any]]) -> dict[str, Any]:
-    found, sources = dict(given), dict.fromkeys(given, f"elasticsearch_{kind}")
+def _merged(declared: Mapping[str, Any], kind: str, documents: Sequence[Mapping[str, Any]]) -> dict[str, Any]:
+    merged, sources = dict(declared), dict.fromkeys(declared, f"elasticsearch_{kind}")
     for document in documents:
         for name, body in _of_file(kind, document["file"], document["content"]).items():
-            if name in found:
+            if name in merged:
                 raise Failed(f"{document['file']}: {plan.told((kind, name))} is also declared in {sources[name]}")
-            found[name], sources[name] = body, document["file"]
+            merged[name], sources[name] = body, document["file"]
     if kind == "repositories":
-        for name, body in found.items():
+        for name, body in merged.items():
             _check_repository(name, body)
-    return found
+    return merged
 
 
 def elasticsearch_objects(
@@ -121,8 +123,8 @@ def elasticsearch_objects(
 
 
 class FilterModule:
-    """Ansible's way to find the filter."""
+    """The filter plugin."""
 
     def filters(self) -> dict[str, Callable[..., Any]]:
-        """Name the filter."""
+        """Return the filters by name."""
         return {"elasticsearch_objects": elasticsearch_objects}

@@ -1,20 +1,20 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Users of Elasticsearch, with the passwords that it has to accept now."""
+"""Elasticsearch users and their currently valid passwords."""
 
 from __future__ import annotations
 
 DOCUMENTATION = r"""
 name: elasticsearch_users
-short_description: Users of Elasticsearch, with the passwords that it has to accept now
+short_description: List Elasticsearch users and their currently valid passwords
 version_added: 0.1.0
 author: [Holdfast founders (@holdfast)]
 description:
-  - Takes users by name. Each names its C(secret) and its C(roles), a list or a text with a space between its items; a
-    C(full_name) when people are to see one.
-  - A user has one password. One whose secret alternates is two users, C(<name>_a) and C(<name>_b), of whom one may log
-    in, and both in the middle of a rotation.
+  - Takes a mapping of users by name. Each has a C(secret), C(roles) as a list or a space-separated string, and an
+    optional C(full_name).
+  - An Elasticsearch user has only one password. A secret with alternating rotation therefore yields two users,
+    C(<name>_a) and C(<name>_b). One of them is enabled, or both during a rotation.
 options:
   _terms:
     description: The mapping of users.
@@ -23,15 +23,15 @@ options:
     required: true
   drained:
     description:
-      - Instead of the users, who still may use the old password of one whose secret's rotation is at the phase
-        V(drained), in the hands of this run. C(hosts) are the addresses of those with such a file of
-        C(credentials_files), and C(since) is the moment at which they were told, in seconds since 1970.
+      - Instead of the users, return the hosts that may still use an old password, for the secrets whose rotation this
+        run has taken to the phase V(drained). C(hosts) are the addresses of the hosts that have such a secret in
+        C(credentials_files), and C(since) is the Unix timestamp at which they received the new password.
     type: bool
     default: false
 """
 
 EXAMPLES = r"""
-- name: Show who may log in
+- name: Show the user names
   ansible.builtin.debug:
     msg: "{{ lookup('holdfast.platform.elasticsearch_users', users) | map(attribute='name') }}"
   vars:
@@ -40,7 +40,7 @@ EXAMPLES = r"""
 
 RETURN = r"""
 _raw:
-  description: One item, the list of users as M(holdfast.platform.elasticsearch_state) takes them.
+  description: A single item, the list of users in the format of M(holdfast.platform.elasticsearch_state).
   type: list
   elements: raw
 """
@@ -71,32 +71,32 @@ class LookupModule(LookupBase):
         """Return a list that holds the list of users, or the mapping."""
         self.set_options(var_options=variables, direct=kwargs)
         if len(terms) != 1 or not isinstance(terms[0], Mapping):
-            raise AnsibleError("give one mapping of users")
-        found: list[dict[str, Any]] = []
+            raise AnsibleError("expected exactly one mapping of users")
+        accounts: list[dict[str, Any]] = []
         with reader(variables or {}, self._templar, self._loader) as read:
             if self.get_option("drained"):
                 since = leaving(terms[0], read)
                 inventory = Inventory(variables or {}, self._templar)
                 return [{"hosts": inventory.holders(since), "since": min(since.values(), default=0.0)}]
-            for name, given in terms[0].items():
-                where = f"elasticsearch_users.{name}"
-                path = str(users.judged(where, given, KEYS)["secret"])
-                rights = {
-                    "roles": words(given.get("roles") or [], f"{where}.roles"),
-                    "full_name": str(given.get("full_name") or ""),
+            for name, entry in terms[0].items():
+                location = f"elasticsearch_users.{name}"
+                path = str(users.judged(location, entry, KEYS)["secret"])
+                attributes = {
+                    "roles": words(entry.get("roles") or [], f"{location}.roles"),
+                    "full_name": str(entry.get("full_name") or ""),
                 }
-                found += users.accounts(where, "Elasticsearch", rights, path, read(path))
-        return [found]
+                accounts += users.accounts(location, "Elasticsearch", attributes, path, read(path))
+        return [accounts]
 
 
 def leaving(declared: Mapping[str, Any], read: Callable[[str], Secret]) -> dict[str, float]:
-    """Return the secrets whose old value this run waits for, and since when programs have the new one."""
+    """Return the secrets that this run is draining, each with the time at which clients got the new value."""
     paths = [
-        str(users.judged(f"elasticsearch_users.{name}", given, KEYS)["secret"]) for name, given in declared.items()
+        str(users.judged(f"elasticsearch_users.{name}", entry, KEYS)["secret"]) for name, entry in declared.items()
     ]
-    found = {path: read(path) for path in paths}
+    secrets = {path: read(path) for path in paths}
     return {
         path: datetime.fromisoformat(secret.journal.switched).timestamp()
-        for path, secret in found.items()
+        for path, secret in secrets.items()
         if secret.journal and rotation.at(secret, "drained", controller.name())
     }

@@ -7,31 +7,31 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: elasticsearch_clients
-short_description: Wait until connections to Elasticsearch from before a moment are gone
+short_description: Wait for old Elasticsearch client connections to close
 version_added: 0.1.0
 author:
   - Holdfast founders (@holdfast)
 description:
-  - Elasticsearch does not tell who logs in with which password. It tells how old a connection is, and one from before
-    its program was given the new password goes on with the old one.
-  - Fails with address and program of the connections that are left when the time is over.
+  - Elasticsearch does not report which credentials a connection uses, only its age. A connection that was opened before
+    its application received the new password keeps using the old one.
+  - After the timeout, fails with the address and user agent of each remaining connection.
 extends_documentation_fragment:
   - holdfast.platform.elasticsearch
 attributes:
   check_mode:
     support: full
-    description: Looks once, and waits for nobody.
+    description: Checks once, without waiting.
   diff_mode:
     support: none
-    description: It only reads.
+    description: The module is read-only.
 options:
   hosts:
-    description: Addresses of the hosts whose programs were told.
+    description: Addresses of the hosts whose applications received the new password.
     type: list
     elements: str
     required: true
   since:
-    description: The moment from which on connections are fine, in seconds since 1970.
+    description: Unix timestamp. Connections opened since then are ignored.
     type: float
     required: true
   timeout:
@@ -41,7 +41,7 @@ options:
 """
 
 EXAMPLES = r"""
-- name: Wait until connections of before are gone
+- name: Wait for old connections to close
   holdfast.platform.elasticsearch_clients:
     hosts: [10.77.3.101]
     since: 1797861600
@@ -53,7 +53,7 @@ EXAMPLES = r"""
 
 RETURN = r"""
 connections:
-  description: What is left, in words.
+  description: Descriptions of the remaining connections.
   type: list
   elements: str
   returned: always
@@ -69,7 +69,7 @@ from ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch i
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
 from ansible_collections.holdfast.platform.plugins.module_utils._host.wait import until
 
-#: Seconds for connections that began while hosts were told one after the other: they may have either password.
+#: Seconds to wait for connections opened while the hosts were being updated, which may use either password.
 BETWEEN = 30
 
 
@@ -83,14 +83,14 @@ def main() -> None:
         },
         supports_check_mode=True,
     )
-    given, now = module.params, time.time()
-    client = elasticsearch.client(given)
+    params, now = module.params, time.time()
+    client = elasticsearch.client(params)
     try:
         if not module.check_mode:
-            until(lambda: clients.look(client, given["hosts"], now), min(BETWEEN, given["timeout"]), 1)
+            until(lambda: clients.look(client, params["hosts"], now), min(BETWEEN, params["timeout"]), 1)
     except Failed as error:
         module.fail_json(msg=str(error))
-    gone(module, lambda: clients.look(client, given["hosts"], given["since"]))
+    gone(module, lambda: clients.look(client, params["hosts"], params["since"]))
 
 
 if __name__ == "__main__":

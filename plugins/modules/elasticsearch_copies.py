@@ -7,35 +7,33 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: elasticsearch_copies
-short_description: Make, judge and bring back the copies of an Elasticsearch cluster
+short_description: Take, verify and restore snapshots of an Elasticsearch cluster
 version_added: 0.1.0
 author:
   - Holdfast founders (@holdfast)
 description:
-  - Copies are Elasticsearch's own snapshots, in repositories that M(holdfast.platform.elasticsearch_state) has
-    registered.
-  - With O(state=made) a copy is made in each of O(repositories) now, and one index is read back from it. Such a copy is
-    kept for 14 days, beside those of the timer.
-  - With O(state=begun) the same is done where a repository has no copy yet.
-  - With O(state=vacant) it fails when one of O(directories) holds copies already. It is called before a cluster is
-    founded.
-  - With O(state=verified) it fails when a member can't write into a repository, or when its newest copy is older than
-    one and a half times what O(every) says.
-  - With O(state=restored) it restores the indices of a snapshot that the cluster lacks, or those of O(indices). An
-    existing index is never replaced. It fails if the snapshots that fit are of several clusters.
-  - With O(state=listed) it returns the snapshots, or those that contain O(indices).
+  - Works on snapshot repositories that M(holdfast.platform.elasticsearch_state) has registered.
+  - O(state=made) takes a snapshot in each of O(repositories) and test-restores one index from it. Such snapshots are
+    kept for 14 days, in addition to the scheduled ones.
+  - O(state=begun) does the same, but only in repositories that have no snapshot yet.
+  - O(state=vacant) fails if one of O(directories) already contains snapshots. Use it before bootstrapping a cluster.
+  - O(state=verified) fails if a member cannot write to a repository, or if a repository's latest snapshot is older than
+    1.5 times O(every).
+  - O(state=restored) restores all missing indices from a snapshot, or those in O(indices). An existing index is never
+    replaced. It fails if snapshots of several clusters match.
+  - O(state=listed) returns all snapshots, or those that contain O(indices).
 extends_documentation_fragment:
   - holdfast.platform.elasticsearch
 attributes:
   check_mode:
     support: full
-    description: Reads, makes no copy, and brings none back.
+    description: Reads the repositories, but neither takes nor restores a snapshot.
   diff_mode:
     support: none
-    description: A copy has no diff.
+    description: Snapshots have no diff.
 options:
   state:
-    description: What to do.
+    description: The operation to perform.
     type: str
     choices: [made, begun, vacant, verified, restored, listed]
     required: true
@@ -45,27 +43,29 @@ options:
     elements: str
     default: []
   directories:
-    description: With O(state=vacant), the directories of repositories that members share.
+    description: With O(state=vacant), the directories of the shared file system repositories.
     type: list
     elements: str
     default: []
   give_up:
-    description: With O(state=vacant), copies beside which a new cluster may begin, by the names that a refusal gave.
+    description:
+      - With O(state=vacant), the snapshots of previous clusters that may be abandoned to bootstrap a new one. Use the
+        names from the error message.
     type: list
     elements: str
     default: []
   every:
-    description: Seconds between two copies.
+    description: Interval between snapshots, in seconds.
     type: int
     default: 3600
   keep:
     description:
-      - How many snapshots are kept of each period, V(last), V(hourly), V(daily), V(weekly), V(monthly) and V(yearly).
+      - Number of snapshots to keep per period, V(last), V(hourly), V(daily), V(weekly), V(monthly) and V(yearly).
         Without any count, no scheduled snapshot is deleted.
     type: dict
     default: {}
   exclude:
-    description: Patterns of indices and data streams that new snapshots leave out.
+    description: Patterns of indices and data streams to exclude from new snapshots.
     type: list
     elements: str
     default: []
@@ -76,33 +76,33 @@ options:
   global_state:
     description:
       - With O(state=restored), whether users, roles, API keys, templates, policies and settings are restored too.
-      - V(auto) does that in a complete restore of another cluster's snapshot onto a cluster without indices and
+      - V(auto) restores them only in a full restore of another cluster's snapshot onto a cluster without indices or
         API keys.
-      - Users and roles that the cluster has keep their current passwords and privileges.
+      - Existing users and roles keep their current passwords and privileges.
     type: str
     choices: [auto, always, never]
     default: auto
   copy:
     description:
-      - With O(state=restored), the name of a copy, or a time such as V(2026-11-21T10:00:00Z), which means the newest
-        copy before it. Empty is the newest.
+      - With O(state=restored), a snapshot name, or a time such as V(2026-11-21T10:00:00Z) to select the latest snapshot
+        before it. Empty selects the latest snapshot.
     type: str
     default: ''
   indices:
     description:
-      - Names of indices and data streams to restore or to look for, which may have C(*). None means all.
+      - Indices and data streams to restore or to search for, with optional C(*) wildcards. Empty means all.
       - Indices that are restored by name or with O(prefix) lose their lifecycle policy.
     type: list
     elements: str
     default: []
   prefix:
-    description: With O(state=restored), what is put before the names, to have indices beside those that are there.
+    description: With O(state=restored), a prefix for the restored names, to restore alongside existing indices.
     type: str
     default: ''
 """
 
 EXAMPLES = r"""
-- name: Have yesterday's orders beside those of today
+- name: Restore yesterday's orders alongside the current index
   holdfast.platform.elasticsearch_copies:
     state: restored
     repositories: [shared]
@@ -117,25 +117,25 @@ EXAMPLES = r"""
 
 RETURN = r"""
 repositories:
-  description: What was done in each repository, with C(id), C(time), C(seconds), C(bytes) and C(error).
+  description: The result for each repository, with C(id), C(time), C(seconds), C(bytes) and C(error).
   type: dict
   returned: with O(state=made) and O(state=begun)
 chosen:
-  description: The chosen copy, with C(repository), C(id) and C(time) (seconds since 1970).
+  description: The selected snapshot, with C(repository), C(id) and C(time) (a Unix timestamp).
   type: dict
   returned: with O(state=restored)
 names:
-  description: Indices and data streams that came back, as the copy has them.
+  description: The restored indices and data streams, by their names in the snapshot.
   type: list
   elements: str
   returned: with O(state=restored)
 left:
-  description: Those that stayed as they are, for the cluster has them.
+  description: The indices and data streams that were skipped because they already exist.
   type: list
   elements: str
   returned: with O(state=restored)
 cluster:
-  description: The UUID of the cluster that made the snapshot.
+  description: The UUID of the cluster that took the snapshot.
   type: str
   returned: with O(state=restored)
 documents:
@@ -177,74 +177,78 @@ from ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch i
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
 from ansible_collections.holdfast.platform.plugins.module_utils._host.wait import until
 
-#: Seconds for documents to get through again.
+#: Seconds to wait for the write probe to succeed.
 PATIENCE = 60
 
 
 def _probe(client: elasticsearch.Client) -> list[str]:
-    """Write the documents that are read back. A cluster that lacks replicas needs its backup all the more."""
+    """Write the documents for the test restore, without requiring replicas: a degraded cluster needs a backup most."""
     return health.probe(client, elasticsearch.serving(elasticsearch.views(client)), replicated=False)
 
 
 def make(module: AnsibleModule, client: elasticsearch.Client, settings: snapshots.Settings) -> dict[str, Any]:
-    """A copy now, which is read back."""
+    """Take a snapshot and test-restore it."""
     if module.check_mode:
         return {"changed": True, "repositories": {}}
-    # A member may be on its way back, by an operation whose controller is gone.
+    # A member may still be restarting after an interrupted run.
     if problems := until(lambda: _probe(client), PATIENCE, 1):
         raise Failed("; ".join(problems))
     expected = restoring.documents(client, health.INDEX)
-    done = snapshots.backup(client, settings, demanded=True)
-    for repository, result in done.items():
+    results = snapshots.backup(client, settings, demanded=True)
+    for repository, result in results.items():
         if not result["error"]:
             restoring.prove(client, restic.Copy(repository, result["id"], result["time"]), expected)
-    if complaints := restic.complaints({"repositories": done}):
-        raise Failed("; ".join(complaints))
-    return {"changed": True, "repositories": done}
+    if errors := restic.complaints({"repositories": results}):
+        raise Failed("; ".join(errors))
+    return {"changed": True, "repositories": results}
 
 
 def begin(module: AnsibleModule, client: elasticsearch.Client, settings: snapshots.Settings) -> dict[str, Any]:
-    """The first copy, where one is missing."""
-    found = snapshots.all_copies(client, settings, snapshots.identity(client))
-    settings = replace(settings, repositories=[name for name, kept in found.items() if not kept])
+    """Take the initial snapshot in repositories that have none."""
+    existing = snapshots.all_copies(client, settings, snapshots.identity(client))
+    settings = replace(settings, repositories=[name for name, entries in existing.items() if not entries])
     if not settings.repositories:
         return {"changed": False, "repositories": {}}
-    for uuid, newest in {one.cluster: one for one in catalog.load(client, settings.repositories)[0]}.items():
+    for uuid, latest in {
+        snapshot.cluster: snapshot for snapshot in catalog.load(client, settings.repositories)[0]
+    }.items():
         module.warn(
-            f"elasticsearch: the repositories have snapshots of another cluster, {uuid} (newest: {newest}). If this "
+            f"elasticsearch: the repositories have snapshots of another cluster, {uuid} (latest: {latest}). If this "
             "cluster replaces it, restore it before applications write"
         )
     return make(module, client, settings)
 
 
 def stay_vacant(module: AnsibleModule, _client: elasticsearch.Client, _settings: snapshots.Settings) -> dict[str, Any]:
-    """Is there no older cluster that people would rather have back?"""
+    """Fail if snapshots of a previous cluster exist and the data loss is not confirmed."""
     if problems := withheld(founding.older(module.params["directories"]), module.params["give_up"]):
-        raise Failed(f"elasticsearch was not founded: {'; and '.join(problems)}")
+        raise Failed(f"refusing to bootstrap elasticsearch: {'; and '.join(problems)}")
     return {"changed": False}
 
 
 def verify(_module: AnsibleModule, client: elasticsearch.Client, settings: snapshots.Settings) -> dict[str, Any]:
-    """Can all members write there, and is there a fresh copy?"""
-    found: dict[str, list[restic.Copy] | str] = dict(snapshots.all_copies(client, settings, snapshots.identity(client)))
+    """Check that all members can write to each repository, and that each has a recent snapshot."""
+    existing: dict[str, list[restic.Copy] | str] = dict(
+        snapshots.all_copies(client, settings, snapshots.identity(client))
+    )
     for name in settings.repositories:
         try:
             elasticsearch.write(client, f"{path('_snapshot', name)}/_verify", "POST")
         except Failed as error:
-            found[name] = str(error)
-    if problems := restic.judge(settings.shared, found, since=0, now=time.time()):
+            existing[name] = str(error)
+    if problems := restic.judge(settings.shared, existing, since=0, now=time.time()):
         raise Failed("; ".join(problems))
     return {"changed": False}
 
 
 def _load(module: AnsibleModule, client: elasticsearch.Client, settings: snapshots.Settings) -> list[catalog.Snapshot]:
     """Read the repositories, and warn about those that cannot be read."""
-    found, errors = catalog.load(client, settings.repositories)
-    if errors and not found:
+    available, errors = catalog.load(client, settings.repositories)
+    if errors and not available:
         raise Failed("; ".join(errors))
     for error in errors:
         module.warn(f"elasticsearch: {error}")
-    return found
+    return available
 
 
 def show(module: AnsibleModule, client: elasticsearch.Client, settings: snapshots.Settings) -> dict[str, Any]:
@@ -255,16 +259,20 @@ def show(module: AnsibleModule, client: elasticsearch.Client, settings: snapshot
 
 def restore(module: AnsibleModule, client: elasticsearch.Client, settings: snapshots.Settings) -> dict[str, Any]:
     """Restore what the options select."""
-    given = module.params
-    wish = restoring.Wish(given["indices"], given["prefix"], given["global_state"])
-    found, cluster = _load(module, client, settings), restoring.inspect(client)
-    snapshot = catalog.choose(found, cluster.uuid, target=given["copy"], cluster=given["cluster"], patterns=wish.names)
-    planned = restoring.plan(wish, snapshot, cluster)
+    params = module.params
+    request = restoring.Wish(params["indices"], params["prefix"], params["global_state"])
+    available, cluster = _load(module, client, settings), restoring.inspect(client)
+    snapshot = catalog.choose(
+        available, cluster.uuid, target=params["copy"], cluster=params["cluster"], patterns=request.names
+    )
+    planned = restoring.plan(request, snapshot, cluster)
     skipped = [name for name in planned.left if catalog.is_data(name) and not catalog.matches(name, catalog.TELEMETRY)]
-    recovered = snapshot.cluster != cluster.uuid and bool(planned.names) and not (wish.names or wish.prefix or skipped)
+    recovered = (
+        snapshot.cluster != cluster.uuid and bool(planned.names) and not (request.names or request.prefix or skipped)
+    )
     documents = 0
     if not module.check_mode:
-        documents = restoring.restore(client, snapshot, planned, wish.prefix)
+        documents = restoring.restore(client, snapshot, planned, request.prefix)
         if recovered:
             restoring.supersede(client, snapshot)
     for note in planned.notes:
@@ -303,12 +311,12 @@ def main() -> None:
         },
         supports_check_mode=True,
     )
-    given = module.params
-    settings = snapshots.Settings(given["repositories"], given["every"], given["keep"], given["exclude"])
+    params = module.params
+    settings = snapshots.Settings(params["repositories"], params["every"], params["keep"], params["exclude"])
     try:
-        module.exit_json(**ACTS[given["state"]](module, elasticsearch.client(given), settings))
+        module.exit_json(**ACTS[params["state"]](module, elasticsearch.client(params), settings))
     except (Failed, restic.BackupError) as error:
-        module.fail_json(msg=f"copies of elasticsearch: {error}")
+        module.fail_json(msg=f"elasticsearch snapshots: {error}")
 
 
 if __name__ == "__main__":

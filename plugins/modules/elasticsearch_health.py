@@ -12,29 +12,29 @@ version_added: 0.1.0
 author:
   - Holdfast founders (@holdfast)
 description:
-  - Asks every member, lets each store a document and another one find it, and fails with all that is wrong.
-  - The documents are in an index of its own, C(holdfast-verify), one for each member. Nothing else changes.
+  - Queries every member, indexes a document on each and searches for it on another. Fails with a list of all problems.
+  - The documents, one per member, are stored in the dedicated index C(holdfast-verify). Nothing else is changed.
   - Warns if the other zones lack the disk space to rebuild the shards of a failed zone.
 extends_documentation_fragment:
   - holdfast.platform.elasticsearch
 options:
   becomes:
     description:
-      - The version that the members are upgraded to. Then it fails, too, when there are indices which that version
-        can't read, and not because members have different versions or replicas wait for a newer member.
+      - The target version of an upgrade. If set, the check also fails on indices that this version cannot read, but
+        tolerates mixed versions and replicas that wait for an upgraded member.
     type: str
     default: ''
   patience:
-    description: Seconds that what is wrong may take to pass, such as copies on their way to a member that came back.
+    description: Seconds to wait for problems to clear, such as shards recovering on a restarted member.
     type: int
     default: 15
 attributes:
   check_mode:
     support: full
-    description: Stores no document.
+    description: Does not index documents.
   diff_mode:
     support: none
-    description: It changes nothing that a difference could show.
+    description: The module changes nothing that a diff could show.
 """
 
 EXAMPLES = r"""
@@ -48,7 +48,7 @@ EXAMPLES = r"""
 
 RETURN = r"""
 problems:
-  description: What is wrong, in words.
+  description: Descriptions of the problems found.
   type: list
   elements: str
   returned: always
@@ -65,7 +65,7 @@ from ansible_collections.holdfast.platform.plugins.module_utils._host.wait impor
 
 
 def look(client: elasticsearch.Client, becomes: str, *, check: bool) -> list[str]:
-    """Say all that is wrong."""
+    """Return all problems of the cluster."""
     problems: list[str] = []
     try:
         views = elasticsearch.views(client)
@@ -87,9 +87,9 @@ def main() -> None:
         },
         supports_check_mode=True,
     )
-    given: dict[str, Any] = module.params
-    client = elasticsearch.client(given)
-    problems = until(lambda: look(client, given["becomes"], check=module.check_mode), given["patience"], 1)
+    params: dict[str, Any] = module.params
+    client = elasticsearch.client(params)
+    problems = until(lambda: look(client, params["becomes"], check=module.check_mode), params["patience"], 1)
     if problems:
         module.fail_json(msg=f"Elasticsearch: {'; '.join(problems)}", problems=problems)
     try:

@@ -7,53 +7,53 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: elasticsearch_member
-short_description: Let a host found an Elasticsearch cluster with others, or leave it
+short_description: Bootstrap an Elasticsearch cluster, or remove a member
 version_added: 0.1.0
 author:
   - Holdfast founders (@holdfast)
 description:
-  - Starts a member anew that has never been in a cluster, so that it founds one with all of O(founders). The run has to
-    have asked all members before, which M(holdfast.platform.elasticsearch_state) does.
-  - A member that is in a cluster already is left alone.
-  - Stops nothing. M(holdfast.platform.member) does, between O(state=leaving) and O(state=absent).
+  - Restarts a member that has never joined a cluster, so that it bootstraps one with O(founders). The run must query
+    all members first, as M(holdfast.platform.elasticsearch_state) does.
+  - A member that is already in a cluster is left alone.
+  - Does not stop a member. Use M(holdfast.platform.member) for that, between O(state=leaving) and O(state=absent).
 extends_documentation_fragment:
   - holdfast.platform.elasticsearch
 attributes:
   check_mode:
     support: full
-    description: Says what would be done.
+    description: Reports whether anything would change.
   diff_mode:
     support: none
     description: Membership has no diff.
 options:
   name:
-    description: The member's name; of the one that leaves, whoever is asked.
+    description: Name of the member. For a removal, the member to remove, whichever host runs the module.
     type: str
     required: true
   state:
     description:
-      - V(present) lets it found a cluster.
-      - V(leaving) lets the others have copies of all that it holds, and its vote. It gets no new copies then.
-      - V(absent) makes sure that it has stopped, and ends what V(leaving) has begun.
+      - V(present) bootstraps a cluster.
+      - V(leaving) relocates the member's shards, and excludes it from voting and from shard allocation.
+      - V(absent) checks that the member has stopped, and clears the exclusions that V(leaving) set.
     type: str
     choices: [present, leaving, absent]
     default: present
   founders:
-    description: Names of all members that can be master. Needed with O(state=present).
+    description: Names of all master-eligible members. Required with O(state=present).
     type: list
     elements: str
   unit:
-    description: The server's unit.
+    description: The systemd unit of the server.
     type: str
     default: elasticsearch.service
   timeout:
-    description: Seconds until it has to have a master; with O(state=leaving), until the others have to have all copies.
+    description: Seconds to wait for a master or, with O(state=leaving), for the shards to relocate.
     type: int
     default: 300
 """
 
 EXAMPLES = r"""
-- name: Begin together
+- name: Bootstrap the cluster
   holdfast.platform.elasticsearch_member:
     name: "{{ inventory_hostname }}"
     founders: [data-a1, data-b1, data-c1]
@@ -65,7 +65,7 @@ EXAMPLES = r"""
 
 RETURN = r"""
 members:
-  description: Who is in the cluster after the call.
+  description: Names of the remaining members.
   type: list
   elements: str
   returned: with O(state=absent)
@@ -80,17 +80,17 @@ from ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch i
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
 
 
-def carry_out(client: elasticsearch.Client, given: dict[str, Any], *, check: bool) -> dict[str, Any]:
-    """Do what the state says. Raises Failed."""
-    name = given["name"]
-    if given["state"] == "leaving":
-        return {"changed": leaving.leave(client, name, list(given["members"]), given["timeout"], check=check)}
-    if given["state"] == "absent":
+def carry_out(client: elasticsearch.Client, params: dict[str, Any], *, check: bool) -> dict[str, Any]:
+    """Apply the requested state. Raises Failed."""
+    name = params["name"]
+    if params["state"] == "leaving":
+        return {"changed": leaving.leave(client, name, list(params["members"]), params["timeout"], check=check)}
+    if params["state"] == "absent":
         return {"changed": not check and leaving.left(client, name), "members": sorted(leaving.members(client).roles)}
     view = elasticsearch.look(client, name)
     if view.alone and not check:
-        founding.found(given["unit"], given["founders"])
-        founding.joined(client, name, given["timeout"])
+        founding.found(params["unit"], params["founders"])
+        founding.joined(client, name, params["timeout"])
     return {"changed": view.alone}
 
 
@@ -108,10 +108,10 @@ def main() -> None:
         supports_check_mode=True,
     )
     try:
-        done = carry_out(elasticsearch.client(module.params), module.params, check=module.check_mode)
+        result = carry_out(elasticsearch.client(module.params), module.params, check=module.check_mode)
     except Failed as error:
         module.fail_json(msg=f"elasticsearch: {error}")
-    module.exit_json(**done)
+    module.exit_json(**result)
 
 
 if __name__ == "__main__":

@@ -7,30 +7,30 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: elasticsearch_state
-short_description: Reconcile what an Elasticsearch cluster keeps about itself with what is declared
+short_description: Manage the settings, templates, roles and users of an Elasticsearch cluster
 version_added: 0.1.0
 author:
   - Holdfast founders (@holdfast)
 description:
-  - Cluster settings, repositories, lifecycles, pipelines, templates, roles, role mappings and users, all in one call.
-    Bodies are those of Elasticsearch's own interface.
-  - What was declared before and is declared no more is removed, unless somebody has changed it since. What was never
-    declared is left alone. Indices are none of its business.
-  - Fails, and says which, when something is declared that the installed distribution does not have.
+  - Manages cluster settings, repositories, lifecycle policies, pipelines, templates, roles, role mappings and users in
+    one call. Values are Elasticsearch API request bodies.
+  - Objects that are no longer declared are deleted, unless they were changed manually. Objects that were never declared
+    are left alone. Indices are not managed.
+  - Fails, naming the feature, if the installed distribution does not support a declared object.
 extends_documentation_fragment:
   - holdfast.platform.elasticsearch
 attributes:
   check_mode:
     support: full
-    description: Says what would be done. Works before the cluster is there, too.
+    description: Reports the planned changes, even before the cluster exists.
   diff_mode:
     support: full
-    description: Shows all but passwords.
+    description: Shows everything except passwords.
 options:
   owner:
     description:
-      - The service that declares these, when it is another one than Elasticsearch itself. Each owner's objects are
-        told apart, and nobody removes what others declare.
+      - The service that declares the objects, if not Elasticsearch itself. Objects are tracked per owner, so one owner
+        never deletes another's.
     type: str
     default: ''
   settings:
@@ -41,16 +41,16 @@ options:
     default: {}
   repositories:
     description:
-      - Repositories of snapshots by name, with C(type) and C(settings) each. All members have to reach them.
-      - The directory of one of type V(fs) is made if it is missing, by this member for all.
+      - Snapshot repositories by name, each with C(type) and C(settings). All members must be able to reach them.
+      - If the shared directory of an V(fs) repository is missing, this member creates it.
     type: dict
     default: {}
   snapshot_lifecycles:
-    description: Policies of snapshot lifecycle management by name.
+    description: Snapshot lifecycle management (SLM) policies by name.
     type: dict
     default: {}
   lifecycles:
-    description: Policies of index lifecycle management by name, with C(policy) each.
+    description: Index lifecycle management (ILM) policies by name, each with C(policy).
     type: dict
     default: {}
   pipelines:
@@ -74,7 +74,7 @@ options:
     type: dict
     default: {}
   users:
-    description: Users, as the lookup P(holdfast.platform.elasticsearch_users#lookup) gives them.
+    description: Users, as returned by the lookup P(holdfast.platform.elasticsearch_users#lookup).
     type: list
     elements: dict
     default: []
@@ -84,7 +84,7 @@ options:
         type: str
         required: true
       password:
-        description: The user's password. Without one the user is there, and can't log in.
+        description: The user's password. Without one, the user exists but is disabled.
         type: str
       roles:
         description: Names of roles.
@@ -92,17 +92,17 @@ options:
         elements: str
         default: []
       full_name:
-        description: What people call the user.
+        description: The user's display name.
         type: str
         default: ''
   timeout:
-    description: Seconds until the cluster has to have a master.
+    description: Seconds to wait for the cluster to have a master.
     type: int
     default: 180
 """
 
 EXAMPLES = r"""
-- name: Declare a template, and who writes
+- name: Declare an index template, a role and users
   holdfast.platform.elasticsearch_state:
     members: {data-a1: "https://10.77.1.11:9200"}
     ca: /etc/elasticsearch/pki/ca.crt
@@ -117,17 +117,17 @@ EXAMPLES = r"""
 
 RETURN = r"""
 formed:
-  description: Whether there is a cluster. Nothing is done when there is none.
+  description: Whether a cluster exists. If not, nothing is changed.
   type: bool
   returned: success
 steps:
-  description: What was changed, in words.
+  description: Descriptions of the changes.
   type: list
   elements: str
   returned: success
   sample: [add index template orders, set the password of user shop]
 left:
-  description: What was declared before, and stays, for somebody has changed it since.
+  description: Objects that are no longer declared, but were kept because they were changed manually.
   type: list
   elements: str
   returned: success
@@ -144,13 +144,13 @@ from ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch i
 from ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch import founding, plan, state
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
 
-#: Who the server runs as.
+#: The system user that runs the server.
 OWNER = "elasticsearch"
 BODIES = [section for section in plan.KINDS if section != "users"]
 
 
 def accounts(users: list[dict[str, Any]]) -> dict[str, dict[str, Any]]:
-    """Return what Elasticsearch has of the users, by name, without their passwords."""
+    """Return the users' request bodies by name, without passwords."""
     return {
         user["name"]: {"roles": user["roles"], "full_name": user["full_name"], "enabled": user["password"] is not None}
         for user in users
@@ -158,24 +158,24 @@ def accounts(users: list[dict[str, Any]]) -> dict[str, dict[str, Any]]:
 
 
 def share(repositories: dict[str, Any]) -> None:
-    """Make the directories of repositories. Raises Failed where a file server lets nobody do that from here."""
+    """Create missing repository directories. Raises Failed if the file server does not allow that from this host."""
     for name, body in repositories.items():
-        place = Path(str((body.get("settings") or {}).get("location", "")))
-        if body.get("type") != "fs" or not place.is_absolute() or place.exists():
+        directory = Path(str((body.get("settings") or {}).get("location", "")))
+        if body.get("type") != "fs" or not directory.is_absolute() or directory.exists():
             continue
         try:
-            place.mkdir(mode=0o750)
-            shutil.chown(place, OWNER, OWNER)
+            directory.mkdir(mode=0o750)
+            shutil.chown(directory, OWNER, OWNER)
         except (OSError, LookupError) as error:
             raise Failed(
-                f"elasticsearch_repositories.{name}: {place} can't be made: {error}. Mount what is above it, or "
-                f"make it there for the user {OWNER}"
+                f"elasticsearch_repositories.{name}: cannot create {directory}: {error}. Mount its parent directory, "
+                f"or create it on the file server, owned by the user {OWNER}"
             ) from error
 
 
 def reconcile(given: dict[str, Any], *, check: bool) -> dict[str, Any]:
-    """Do what is missing. Raises Failed."""
-    wanted = plan.declared({**{section: given[section] for section in BODIES}, "users": accounts(given["users"])})
+    """Apply the declared state. Raises Failed."""
+    desired = plan.declared({**{section: given[section] for section in BODIES}, "users": accounts(given["users"])})
     client = elasticsearch.client(given)
     try:
         formed = founding.formed(client, 0 if check else given["timeout"])
@@ -183,26 +183,26 @@ def reconcile(given: dict[str, Any], *, check: bool) -> dict[str, Any]:
         if not check:
             raise
         formed = False  # nothing runs yet
-    wrong: list[str] = []
+    reset_users: list[str] = []
     if formed:
         if not check:
             share(given["repositories"])
         member = elasticsearch.serving(elasticsearch.views(client))[0]
         passwords = {user["name"]: user["password"] for user in given["users"] if user["password"] is not None}
-        done, found = state.reconcile(
-            client, member, wanted, passwords, check=check, owner=given["owner"], seconds=given["timeout"]
+        changes, outdated = state.reconcile(
+            client, member, desired, passwords, check=check, owner=given["owner"], seconds=given["timeout"]
         )
-        wrong = list(found)
+        reset_users = list(outdated)
     else:
-        done = plan.plan(wanted, {})
-    steps = [*done.steps, *(f"set the password of user {name}" for name in wrong)]
-    before, after = (json.dumps(side, indent=1, sort_keys=True) + "\n" for side in (done.before, done.after))
-    left = [plan.told(key) for key in done.left]
+        changes = plan.plan(desired, {})
+    steps = [*changes.steps, *(f"set the password of user {name}" for name in reset_users)]
+    before, after = (json.dumps(side, indent=1, sort_keys=True) + "\n" for side in (changes.before, changes.after))
+    kept = [plan.told(key) for key in changes.left]
     return {
         "changed": bool(steps) and (formed or check),
         "formed": formed,
         "steps": steps,
-        "left": left,
+        "left": kept,
         "diff": {"before": before, "after": after},
     }
 
@@ -230,12 +230,12 @@ def main() -> None:
         supports_check_mode=True,
     )
     try:
-        done = reconcile(module.params, check=module.check_mode)
+        result = reconcile(module.params, check=module.check_mode)
     except Failed as error:
         module.fail_json(msg=f"elasticsearch: {error}")
-    for name in done["left"]:
-        module.warn(f"elasticsearch: {name} is declared no more, and stays: somebody has changed it since")
-    module.exit_json(**done)
+    for name in result["left"]:
+        module.warn(f"elasticsearch: {name} is no longer declared, but was kept because it was changed manually")
+    module.exit_json(**result)
 
 
 if __name__ == "__main__":

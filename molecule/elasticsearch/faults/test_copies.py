@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Indices come back from copies: one, beside what is there, and all of them after the loss of every member."""
+"""Restore from snapshots: one index, an index under another name, and everything after the loss of all members."""
 
 from __future__ import annotations
 
@@ -24,8 +24,8 @@ AUTOMATIC = (".logs-deprecation.elasticsearch-default", "ilm-history-7")
 
 
 def put(search: Search, path: str, body: object) -> None:
-    status, answer = search.ask(path, "PUT", body, login=search.admin)
-    assert status in (200, 201), answer
+    status, response = search.ask(path, "PUT", body, login=search.admin)
+    assert status in (200, 201), response
 
 
 def create_automatic_indices(search: Search) -> None:
@@ -35,7 +35,7 @@ def create_automatic_indices(search: Search) -> None:
 
 
 def lose_all_members(search: Search) -> str:
-    """Take a snapshot, and wipe the members. Returns the name under which a run offers to abandon the old cluster."""
+    """Take a snapshot and wipe the members. Return the name that confirms the loss of the old cluster."""
     good(search.play("backup"))
     for host in MEMBERS:
         search.lab.run(host, EMPTY, timeout=120)
@@ -51,9 +51,9 @@ def output(done: subprocess.CompletedProcess[str]) -> str:
 
 
 def restored(search: Search, **given: object) -> str:
-    """Restore, with variables of the role."""
-    wish = {f"elasticsearch_restore_{name}": value for name, value in given.items()}
-    return output(search.play("restore", "-e", json.dumps(wish)))
+    """Run a restore with the given role variables."""
+    variables = {f"elasticsearch_restore_{name}": value for name, value in given.items()}
+    return output(search.play("restore", "-e", json.dumps(variables)))
 
 
 def test_an_index_comes_back_alone_or_under_another_name(search: Search) -> None:
@@ -75,44 +75,42 @@ def test_an_index_comes_back_alone_or_under_another_name(search: Search) -> None
     search.drop("orders-kept")
     listed = good(search.play("restore", "--check", "-e", "elasticsearch_restore_indices=orders-kept"))
     assert re.search(r"\d{14}\w{4} of \S+ in shared: cluster current", listed), listed
-    said = restored(search)
-    assert '"came_back": 1,' in said
-    assert '"documents": 1,' in said
-    assert "users, roles, API keys, templates, policies and settings were not restored" in said
+    summary = restored(search)
+    assert '"came_back": 1,' in summary
+    assert '"documents": 1,' in summary
+    assert "users, roles, API keys, templates, policies and settings were not restored" in summary
     assert search.items("orders-kept") == {"before"}
     for name in ("orders-kept", "orders-old-orders-kept"):
         search.drop(name)
 
 
 def test_a_snapshot_waits_for_an_unassigned_primary_shard(client: Client) -> None:
-    """As while a member restarts that holds an index without replicas."""
+    """Simulate the restart of a member that holds an index without replicas."""
     member, rule = MEMBERS[0], "index.routing.allocation.require._name"
     settings = {"number_of_replicas": 0, rule: "absent"}
     client.ask(member, "/orders-away?wait_for_active_shards=0", method="PUT", body={"settings": settings})
-    returns = threading.Timer(
-        3, client.ask, (member, "/orders-away/_settings"), {"method": "PUT", "body": {rule: None}}
-    )
-    returns.start()
+    timer = threading.Timer(3, client.ask, (member, "/orders-away/_settings"), {"method": "PUT", "body": {rule: None}})
+    timer.start()
     try:
         name = snapshots.make(client, "shared", snapshots.identity(client), demanded=True)
         assert "orders-away" in client.ask(member, f"/_snapshot/shared/{name}")["snapshots"][0]["indices"]
         client.ask(member, f"/_snapshot/shared/{name}", method="DELETE", seconds=60)
     finally:
-        returns.join()
+        timer.join()
         client.ask(member, "/orders-away", method="DELETE")
 
 
 def test_the_timer_copies_from_the_master_alone(search: Search) -> None:
     unit = "holdfast-backup-elasticsearch.service"
-    copy = f"systemctl start {unit} && journalctl -o cat -n 4 -u {unit}"
-    said = {host: search.lab.run(host, copy, timeout=120) for host in MEMBERS}
+    command = f"systemctl start {unit} && journalctl -o cat -n 4 -u {unit}"
+    journals = {host: search.lab.run(host, command, timeout=120) for host in MEMBERS}
     master = search.leader()
-    assert [host for host in MEMBERS if "copy 20" in said[host]] == [master], said
+    assert [host for host in MEMBERS if "copy 20" in journals[host]] == [master], journals
     good(search.play("verify"))
 
 
 def test_empty_members_get_the_lost_cluster_back(search: Search) -> None:
-    """No new cluster takes the place of the old one. Who made something by hand has it back, passwords are today's."""
+    """An empty cluster is refused. The restore recovers manually created objects and keeps the current passwords."""
     search.index("orders-lost", "kept")
     role = {"cluster": ["monitor"]}
     assert search.ask("/_security/role/by-hand", "PUT", role, login=search.admin)[0] == 200
@@ -138,7 +136,7 @@ def test_a_restore_after_a_new_cluster_has_taken_its_first_snapshot(search: Sear
     assert search.items("orders-lost") == {"kept"}
     logins = [("undeclared", "the old password"), ("rotated", "the new password"), ("rotated", "the old password")]
     assert [search.ask("/_security/_authenticate", login=login)[0] for login in logins] == [200, 200, 401]
-    # The repository has snapshots of several clusters now, and the running one continues the others.
+    # The repository now has snapshots of several clusters, and the running one supersedes the others.
     search.drop("orders-lost")
     restored(search, indices="orders-lost")
     assert search.items("orders-lost") == {"kept"}

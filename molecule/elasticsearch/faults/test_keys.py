@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Programs log in with API keys, which are replaced while they read and write: nothing is refused, and none is left."""
+"""API keys are rotated while applications read and write: no request is rejected, and no old key remains."""
 
 from __future__ import annotations
 
@@ -27,44 +27,44 @@ pytestmark = pytest.mark.full
 
 SECRET, FILE = "elasticsearch/shop", "/etc/shop/search.json"
 MAY = {"orders": {"indices": [{"names": ["orders-*"], "privileges": ["read", "write"]}]}}
-#: Where a host makes its key, writes it, and gives the one of before up.
+#: The task in which a host creates its key, writes it, and expires the previous one.
 LAYS = "Lay down what the programs of this host log in with"
 
 
 class Keyed(Search):
-    """The cluster, for programs that have a key."""
+    """The cluster, with helpers for applications that use API keys."""
 
     def key(self, host: str = APP) -> dict[str, str]:
-        """What the file of a host has."""
-        found: dict[str, str] = json.loads(self.lab.run(host, f"cat {FILE}"))
-        return found
+        """Return the key in a host's credential file."""
+        content: dict[str, str] = json.loads(self.lab.run(host, f"cat {FILE}"))
+        return content
 
     def answers(self, key: Mapping[str, str], path: str, method: str = "GET", body: Any = None) -> list[int]:
-        """The status that each member gives to a program with a key."""
-        program = shlex.quote(ASK.replace('"Basic " + login', '"ApiKey " + password'))
-        asked = (
+        """Return each member's HTTP status for a request with an API key."""
+        script = shlex.quote(ASK.replace('"Basic " + login', '"ApiKey " + password'))
+        requests = (
             json.dumps([f"https://{self.lab.address(host)}:9200{path}", "", key["encoded"], method, body])
             for host in MEMBERS
         )
-        return [json.loads(self.lab.run(APP, f"python3 -c {program}", stdin))[0] for stdin in asked]
+        return [json.loads(self.lab.run(APP, f"python3 -c {script}", stdin))[0] for stdin in requests]
 
     def marked(self) -> dict[str, list[str]]:
-        """The keys that nobody has told to end, by the host and file that they are for."""
-        found: dict[str, list[str]] = {}
+        """Return the IDs of the managed keys that are not set to expire, by host and file."""
+        ids: dict[str, list[str]] = {}
         for key in self.known("/_security/api_key?active_only=true")["api_keys"]:
             if key["metadata"]:
-                found.setdefault(key["name"], []).append(key["id"])
-        return found
+                ids.setdefault(key["name"], []).append(key["id"])
+        return ids
 
 
 @dataclass
 class Rotation(Rotations):
-    """Rotations of the user whose keys the programs have."""
+    """Rotations of the user that owns the API keys."""
 
     search: Keyed
 
     def clients(self, name: str) -> AbstractContextManager[list[Entry]]:
-        """Two hosts with the same entry read and write all the while, each with its own key."""
+        """Read and write continuously from two hosts that share an entry, each with its own key."""
         clients = {
             host: {"credentials": FILE, "lifetime": lifetime, "timeout": 30, "reads": True}
             for host, lifetime in WRITERS.items()
@@ -72,11 +72,11 @@ class Rotation(Rotations):
         return unharmed(self.search, clients, name, 30.0)
 
     def lay(self, *options: str) -> Any:
-        """Run the site for the files of programs alone."""
+        """Deploy only the credential files."""
         return self.lab.play(ROOT / "playbooks/site.yml", "--tags", "credentials", *self.options(""), *options)
 
     def settled(self) -> None:
-        """Each host has one key, the one in its file, and a run has nothing to do."""
+        """Assert that each host has only the key in its file, and that a run changes nothing."""
         unchanged(self.lay("--check"))
         unchanged(self.lay())
         assert self.search.marked() == {f"{host}:{FILE}": [self.search.key(host)["id"]] for host in WRITERS}
@@ -84,7 +84,7 @@ class Rotation(Rotations):
 
 @pytest.fixture(scope="module")
 def rotation(lab: RunningLab) -> Iterator[Rotation]:
-    """Rotations, with a key on both hosts that write; afterwards the site's own files are as they should be."""
+    """Prepare rotations with a key on both writer hosts, and restore the site's credential files afterwards."""
     entry = {"secret": SECRET, "path": FILE, "api_key": {"role_descriptors": MAY, "expiration": "90d"}}
     rotation = Rotation(lab, entry, Keyed(lab))
     rotation.prepare()
@@ -109,11 +109,11 @@ def test_a_rotation_replaces_keys_while_programs_use_them(
 ) -> None:
     before = {host: rotation.search.key(host) for host in WRITERS}
     with rotation.clients("elasticsearch-keys") as entries:
-        said = good(rotation.rotate(SECRET, "--diff"))
+        output = good(rotation.rotate(SECRET, "--diff"))
     after = {host: rotation.search.key(host) for host in WRITERS}
     values = [key[part] for keys in (before, after) for key in keys.values() for part in ("api_key", "encoded")]
     assert len(set(values)) == 8
-    assert not any(value in said for value in values)
+    assert not any(value in output for value in values)
     for host in WRITERS:
         assert rotation.search.answers(before[host], "/_security/_authenticate") == [401] * 3
         assert rotation.search.answers(after[host], "/_security/_authenticate") == [200] * 3

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Secure settings are declared, changed and taken back; what a member can't start with stops at the first one."""
+"""Secure settings are added, changed and removed. A setting that prevents startup affects only the first member."""
 
 from __future__ import annotations
 
@@ -18,12 +18,12 @@ pytestmark = pytest.mark.full
 PROGRAM = "/usr/share/elasticsearch/bin/elasticsearch-keystore"
 KEYSTORE = "/etc/elasticsearch/elasticsearch.keystore"
 NAME = "bootstrap.password"
-# What runs before each start.
+# The command that runs before each start.
 FILL = "sh -c \"$(systemctl cat elasticsearch | sed -n 's/^ExecStartPre=+//p')\""
 
 
 def declared(search: Search, *options: str, **settings: str) -> subprocess.CompletedProcess[str]:
-    """Run the site with these secure settings; an underscore stands for a dot."""
+    """Deploy with these secure settings. An underscore in a name stands for a dot."""
     names = {name.replace("_", "."): value for name, value in settings.items()}
     return search.play("site", "-e", json.dumps({"elasticsearch_keystore": names}), *options)
 
@@ -42,10 +42,10 @@ def test_a_secure_setting_comes_changes_and_goes(search: Search) -> None:
             assert search.lab.run(host, f"{PROGRAM} show {NAME}").strip("\n") == value
             assert search.began(host) != before[host]
     unchanged(declared(search, bootstrap_password=value))
-    # What is in the keystore already costs a start no run of Java.
-    began = search.lab.run(MEMBERS[0], f"stat -c %Y.%i {KEYSTORE}")
+    # If the keystore is up to date, a start does not run the Java keystore tool.
+    modified = search.lab.run(MEMBERS[0], f"stat -c %Y.%i {KEYSTORE}")
     search.lab.run(MEMBERS[0], FILL)
-    assert search.lab.run(MEMBERS[0], f"stat -c %Y.%i {KEYSTORE}") == began
+    assert search.lab.run(MEMBERS[0], f"stat -c %Y.%i {KEYSTORE}") == modified
     good(search.play("site"))
     search.whole()
     assert [held(search, host) for host in MEMBERS] == [["keystore.seed"]] * len(MEMBERS)
@@ -53,11 +53,11 @@ def test_a_secure_setting_comes_changes_and_goes(search: Search) -> None:
 
 
 def test_what_the_keystore_refuses_changes_nothing(search: Search) -> None:
-    began = {host: search.began(host) for host in MEMBERS}
+    started = {host: search.began(host) for host in MEMBERS}
     refused = search.play("site", "-e", json.dumps({"elasticsearch_keystore": {"bootstrap": {"password": "secret"}}}))
     assert refused.returncode == 2
     assert "elasticsearch_keystore: bootstrap has names below it: write the whole name, with dots" in refused.stdout
-    assert {host: search.began(host) for host in MEMBERS} == began
+    assert {host: search.began(host) for host in MEMBERS} == started
     unchanged(search.play("site", "--check"))
 
 

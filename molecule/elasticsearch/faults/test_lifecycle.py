@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What a host can't have is refused before anything changes."""
+"""Requirements that a host cannot meet are rejected before anything changes."""
 
 from __future__ import annotations
 
@@ -15,12 +15,12 @@ from tests.runs import unchanged
 
 @pytest.mark.contract
 def test_a_heap_that_the_host_can_not_have_is_refused(search: Search) -> None:
-    began = {host: search.began(host) for host in MEMBERS}
+    started = {host: search.began(host) for host in MEMBERS}
     refused = search.play(
         "site", "-e", json.dumps({"elasticsearch_heap": 1024 * 1024, "elasticsearch_open_files": 2**31})
     )
     assert refused.returncode == 2
     assert "MiB of memory; 2097152 are needed" in refused.stdout
     assert "files; 2147483648 are needed" in refused.stdout
-    assert {host: search.began(host) for host in MEMBERS} == began
+    assert {host: search.began(host) for host in MEMBERS} == started
     unchanged(search.play("site", "--check"))

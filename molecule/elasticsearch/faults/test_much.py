@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Where much is declared and nothing has changed, a run changes nothing. It prints how long that took."""
+"""With many unchanged objects, a run changes nothing. The test prints how long that takes."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ TEMPLATES, USERS = 500, 200
 def test_500_templates_and_200_users_converge(
     search: Search, client: Client, capsys: pytest.CaptureFixture[str]
 ) -> None:
-    """As the module does it in its one call, on a cluster that has declared nothing else meanwhile."""
+    """Reconcile in one call, as the module does, with the ledger temporarily emptied."""
     before = state.read(client, MEMBERS[0], {})[plan.LEDGER_KEY]
     declared: dict[str, dict[str, Any]] = {
         "index_templates": {
@@ -32,20 +32,20 @@ def test_500_templates_and_200_users_converge(
         "roles": {f"much-{n}": {"indices": [{"names": [f"much-{n}-*"], "privileges": ["read"]}]} for n in range(USERS)},
         "users": {f"much-{n}": {"roles": [f"much-{n}"], "full_name": "", "enabled": True} for n in range(USERS)},
     }
-    wanted = plan.declared(declared)
+    desired = plan.declared(declared)
     passwords = {f"much-{n}": f"{n}-{search.admin[1]}" for n in range(USERS)}
     client.ask(MEMBERS[0], plan.where(plan.LEDGER_KEY), method="PUT", body=plan.ledger_body({}))
     try:
-        done, _ = state.reconcile(client, MEMBERS[0], wanted, passwords)
-        assert len(done.steps) == TEMPLATES + 2 * USERS
-        begun = time.monotonic()
-        again, wrong = state.reconcile(client, MEMBERS[0], wanted, passwords)
-        seconds = time.monotonic() - begun
+        changes, _ = state.reconcile(client, MEMBERS[0], desired, passwords)
+        assert len(changes.steps) == TEMPLATES + 2 * USERS
+        start = time.monotonic()
+        again, outdated = state.reconcile(client, MEMBERS[0], desired, passwords)
+        seconds = time.monotonic() - start
         with capsys.disabled():
-            print(f"\n{len(wanted)} objects with nothing to change took {seconds:.2f} s")
-        assert (again.steps, list(wrong)) == ([], [])
+            print(f"\n{len(desired)} objects with nothing to change took {seconds:.2f} s")
+        assert (again.steps, list(outdated)) == ([], [])
         passwords["much-7"] = "somebody has changed it"
-        assert state.reconcile(client, MEMBERS[0], wanted, passwords, check=True)[1] == ["much-7"]
+        assert state.reconcile(client, MEMBERS[0], desired, passwords, check=True)[1] == ["much-7"]
     finally:
         state.reconcile(client, MEMBERS[0], {}, {})
         client.ask(MEMBERS[0], plan.where(plan.LEDGER_KEY), method="PUT", body=before)

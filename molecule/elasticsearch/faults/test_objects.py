@@ -91,11 +91,11 @@ KINDS = {
 
 
 def converge(client: Client, declared: Mapping[str, Any], passwords: Mapping[str, str] | None = None) -> plan.Objects:
-    """Reconcile, make sure that a second time changes nothing, and return what the cluster has."""
-    wanted = plan.declared(declared)
-    state.reconcile(client, MEMBER, wanted, passwords or {}, owner=OWNER)
-    again, wrong = state.reconcile(client, MEMBER, wanted, passwords or {}, owner=OWNER)
-    assert (again.steps, again.left, list(wrong)) == ([], [], [])
+    """Reconcile, assert that a second pass changes nothing, and return the live objects."""
+    desired = plan.declared(declared)
+    state.reconcile(client, MEMBER, desired, passwords or {}, owner=OWNER)
+    again, outdated = state.reconcile(client, MEMBER, desired, passwords or {}, owner=OWNER)
+    assert (again.steps, again.left, list(outdated)) == ([], [], [])
     return state.read(client, MEMBER, {(section, ""): None for section in declared})
 
 
@@ -143,7 +143,7 @@ def test_a_password_converges_through_its_whole_life(client: Client) -> None:
     for password in (*passwords, None):
         user = {**KINDS["users"].minimal, "enabled": bool(password)}
         converge(client, {"users": {"first": user}}, {"first": password} if password else {})
-        valid = [one for one in passwords if admits(client.members[MEMBER], client.ca, "first", one)]
+        valid = [candidate for candidate in passwords if admits(client.members[MEMBER], client.ca, "first", candidate)]
         assert valid == ([password] if password else [])
 
 

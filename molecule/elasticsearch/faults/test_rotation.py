@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Passwords and certificates are replaced while programs index: nothing fails, wherever the controller is killed."""
+"""Passwords and certificates rotate under load without failed requests, even if the controller is killed."""
 
 from __future__ import annotations
 
@@ -23,19 +23,19 @@ pytestmark = pytest.mark.full
 FILE = "/etc/shop/elasticsearch.json"
 SECRETS = ("elasticsearch/shop", "elasticsearch/admin", "elasticsearch/copies", "elasticsearch/metrics")
 EVERY = ",".join(SECRETS)
-#: Operations a second of each of the two hosts that write.
+#: Operations per second on each of the two writer hosts.
 RATE = 50.0
 
 
 @dataclass
 class Rotation(Rotations):
-    """Rotations of the passwords of Elasticsearch."""
+    """Rotations of the Elasticsearch passwords."""
 
     def known(self) -> dict[str, str]:
         return {secret: self.lab.secret(secret) for secret in SECRETS}
 
     def clients(self, name: str) -> AbstractContextManager[list[Entry]]:
-        """Two hosts index all the while, with what their files say; a busy machine may let them wait."""
+        """Index continuously from two hosts with their credential files. The long timeout allows for a busy machine."""
         clients = {
             host: {"credentials": FILE, "lifetime": lifetime, "timeout": 30} for host, lifetime in WRITERS.items()
         }
@@ -44,7 +44,7 @@ class Rotation(Rotations):
 
 @pytest.fixture(scope="module")
 def rotation(lab: RunningLab) -> Rotation:
-    """Rotations, with both hosts that write ready for it."""
+    """Prepare both writer hosts for rotations."""
     rotation = Rotation(lab, {"secret": SECRETS[0], "path": FILE})
     rotation.prepare()
     return rotation
@@ -53,9 +53,9 @@ def rotation(lab: RunningLab) -> Rotation:
 def test_new_passwords_while_programs_index(rotation: Rotation, capsys: pytest.CaptureFixture[str]) -> None:
     before = rotation.known()
     with rotation.clients("elasticsearch-rotation") as entries:
-        begun = time.monotonic()
+        start = time.monotonic()
         result = rotation.rotate(EVERY, "--diff")
-        seconds = time.monotonic() - begun
+        seconds = time.monotonic() - start
     assert result.returncode == 0, result.stdout[-3000:]
     after = rotation.known()
     assert not set(after.values()) & set(before.values())
@@ -65,7 +65,7 @@ def test_new_passwords_while_programs_index(rotation: Rotation, capsys: pytest.C
 
 
 def test_killed_anywhere(rotation: Rotation, capsys: pytest.CaptureFixture[str]) -> None:
-    """A run is killed at one point, the next one at the point after it, and so on to the end of the rotation."""
+    """Kill each run one step later than the previous one, until the rotation completes."""
     before = rotation.known()
     with rotation.clients("elasticsearch-killed") as entries:
         kills = rotation.killed_along(EVERY, [(point, 0.4) for point in JOURNALED])
@@ -75,19 +75,19 @@ def test_killed_anywhere(rotation: Rotation, capsys: pytest.CaptureFixture[str])
 
 
 def test_a_new_authority_restarts_nobody(rotation: Rotation, search: Search) -> None:
-    """Members read their certificates, and whom they trust, while they run."""
+    """Members reload their certificates and trusted CAs without a restart."""
     search.whole()
-    began = {host: search.began(host) for host in MEMBERS}
+    started = {host: search.began(host) for host in MEMBERS}
     served = {host: certificate(search, host) for host in MEMBERS}
     with rotation.clients("elasticsearch-ca"):
         result = rotation.rotate("pki/ca")
     assert result.returncode == 0, result.stdout[-3000:]
-    assert {host: search.began(host) for host in MEMBERS} == began
+    assert {host: search.began(host) for host in MEMBERS} == started
     assert not {certificate(search, host) for host in MEMBERS} & set(served.values())
     search.whole()
 
 
 def certificate(search: Search, host: str) -> str:
-    """What a member shows to programs."""
+    """Return the serial number of the certificate that a member presents to clients."""
     connect = f"openssl s_client -connect {search.lab.address(host)}:9200 </dev/null 2>/dev/null"
     return search.lab.run(host, f"{connect} | openssl x509 -noout -serial")

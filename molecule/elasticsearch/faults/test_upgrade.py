@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Members get newer packages, one after the other and the master last."""
+"""Rolling upgrades, the master last."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ from tests.runs import good
 pytestmark = pytest.mark.full
 
 PACKAGES = ("elasticsearch",)
-#: Offers an empty package of a version that nobody may install.
+#: Publishes an empty package with a version that must not be installed.
 OFFER = f"""
 set -e
 mkdir -p /srv/newer/tree/DEBIAN && cd /srv/newer
@@ -42,9 +42,9 @@ def _no_leftovers(search: Search) -> Iterator[None]:
 
 
 def having(search: Search, version: str) -> list[str]:
-    """The members whose package has a version, or the end of one."""
-    found = newer_packages.versions(search.lab, MEMBERS, PACKAGES)
-    return [host for host in MEMBERS if found[host]["elasticsearch"].endswith(version)]
+    """Return the members whose package version ends with the given string."""
+    installed = newer_packages.versions(search.lab, MEMBERS, PACKAGES)
+    return [host for host in MEMBERS if installed[host]["elasticsearch"].endswith(version)]
 
 
 def test_a_new_member_gets_the_version_of_the_cluster_and_an_upgrade_obeys_the_pin(search: Search) -> None:
@@ -56,19 +56,19 @@ def test_a_new_member_gets_the_version_of_the_cluster_and_an_upgrade_obeys_the_p
     good(search.play("site", "--limit", MEMBERS[2]))
     assert having(search, version) == list(MEMBERS)
     search.whole()
-    began = {host: search.began(host) for host in MEMBERS}
+    started = {host: search.began(host) for host in MEMBERS}
     try:
         for pin, status, message in (
             ("", 2, "which was released before it: upgrade to 9.1 or later"),
             ("8.18", 2, "Elasticsearch cannot be downgraded"),
             ("8.19", 0, "nothing is newer: no member was touched"),
         ):
-            done = search.play("upgrade", "-e", f"elasticsearch_version={pin}")
-            assert (done.returncode, message in done.stdout) == (status, True), done.stdout[-3000:]
+            result = search.play("upgrade", "-e", f"elasticsearch_version={pin}")
+            assert (result.returncode, message in result.stdout) == (status, True), result.stdout[-3000:]
     finally:
         good(search.play("site"))
     assert search.lab.run(MEMBERS[0], "find /etc/apt/preferences.d -name 'holdfast-elasticsearch*'") == ""
-    assert {host: search.began(host) for host in MEMBERS} == began
+    assert {host: search.began(host) for host in MEMBERS} == started
 
 
 def test_a_killed_upgrade_goes_on_and_the_master_is_the_last(search: Search) -> None:
@@ -85,8 +85,8 @@ def test_a_killed_upgrade_goes_on_and_the_master_is_the_last(search: Search) -> 
     assert master not in having(search, "+lab1")
     good(search.play("upgrade"))
     assert having(search, "+lab1") == list(MEMBERS)
-    began = {host: int(search.began(host)) for host in MEMBERS}
-    assert max(began, key=lambda host: began[host]) == master, began
+    started = {host: int(search.began(host)) for host in MEMBERS}
+    assert max(started, key=lambda host: started[host]) == master, started
     assert "nothing is newer: no member was touched" in good(search.play("upgrade"))
     search.whole()
     assert search.items("orders-upgrade") == search.items("orders-single") == {"kept"}

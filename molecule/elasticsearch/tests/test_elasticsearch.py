@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What a program of the site gets from Elasticsearch, and what others don't."""
+"""Application access, shard placement and file permissions of a deployed cluster."""
 
 from __future__ import annotations
 
@@ -14,14 +14,14 @@ from molecule.elasticsearch.conftest import MEMBERS, Search
 def test_a_program_indexes_at_one_member_and_finds_it_at_the_others(search: Search, host: str) -> None:
     order = {"item": f"from {host}", "placed": "2026-12-20T10:00:00Z"}
     write = f"/orders-2026/_doc/{host}?refresh=true&wait_for_active_shards=2"
-    status, answer = search.ask(write, "PUT", order, host=host, login=search.shop)
-    assert status in (200, 201), answer
-    assert answer["_shards"] == {"total": 2, "successful": 2, "failed": 0}
+    status, response = search.ask(write, "PUT", order, host=host, login=search.shop)
+    assert status in (200, 201), response
+    assert response["_shards"] == {"total": 2, "successful": 2, "failed": 0}
     for other in MEMBERS:
         query = {"query": {"term": {"item": f"from {host}"}}}
-        status, answer = search.ask("/orders-2026/_search", "POST", query, host=other, login=search.shop)
-        assert status == 200, answer
-        assert [hit["_source"] for hit in answer["hits"]["hits"]] == [order]
+        status, response = search.ask("/orders-2026/_search", "POST", query, host=other, login=search.shop)
+        assert status == 200, response
+        assert [hit["_source"] for hit in response["hits"]["hits"]] == [order]
 
 
 def test_a_program_has_its_own_indices_and_nothing_else(search: Search) -> None:
@@ -33,22 +33,24 @@ def test_a_program_has_its_own_indices_and_nothing_else(search: Search) -> None:
 
 def test_copies_of_a_shard_are_in_different_zones(search: Search) -> None:
     shards = search.known("/_cat/shards?format=json&h=index,shard,node,state")
-    places: dict[tuple[str, str], list[str]] = {}
+    nodes_by_shard: dict[tuple[str, str], list[str]] = {}
     for shard in shards:
         assert shard["state"] == "STARTED", shard
-        places.setdefault((shard["index"], shard["shard"]), []).append(shard["node"])
-    assert ("holdfast-verify", "0") in places
-    assert all(len(set(nodes)) == len(nodes) == 2 for nodes in places.values()), places
+        nodes_by_shard.setdefault((shard["index"], shard["shard"]), []).append(shard["node"])
+    assert ("holdfast-verify", "0") in nodes_by_shard
+    assert all(len(set(nodes)) == len(nodes) == 2 for nodes in nodes_by_shard.values()), nodes_by_shard
 
 
 @pytest.mark.parametrize("host", MEMBERS)
 def test_what_is_secret_is_its_owners_alone(search: Search, host: str) -> None:
-    where = "/etc/elasticsearch"
-    said = search.lab.run(host, f"stat -c '%a %U %G' {where} {where}/{{users,elasticsearch.yml,pki/elasticsearch.key}}")
-    assert said.splitlines() == [
+    directory = "/etc/elasticsearch"
+    output = search.lab.run(
+        host, f"stat -c '%a %U %G' {directory} {directory}/{{users,elasticsearch.yml,pki/elasticsearch.key}}"
+    )
+    assert output.splitlines() == [
         "2750 root elasticsearch",
         *["640 root elasticsearch"] * 2,
         "600 elasticsearch elasticsearch",
     ]
-    held = "grep -rlF -f /dev/stdin /etc /root /usr/local /var/lib/holdfast /var/log/elasticsearch; true"
-    assert search.lab.run(host, held, search.admin[1]) == "", "the administrator's password is in a file"
+    grep = "grep -rlF -f /dev/stdin /etc /root /usr/local /var/lib/holdfast /var/log/elasticsearch; true"
+    assert search.lab.run(host, grep, search.admin[1]) == "", "the administrator's password is in a file"

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""One Jaeger always serves while the members restart."""
+"""At least one Jaeger member stays up during a rolling restart."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ SETTINGS = {"disable_health_check": True, "max_span_age": "100h"}
 
 
 def downtime(logs: Logs, host: str) -> tuple[int, int]:
-    """When the last restart began and ended, in microseconds of the clock that a lab's hosts share."""
+    """Return the start and end of the last restart, in microseconds on the clock that the lab's hosts share."""
     show = "systemctl show --value holdfast-jaeger --property=Active{}TimestampMonotonic"
     begin, end = (int(logs.lab.run(host, show.format(edge))) for edge in ("Exit", "Enter"))
     return begin, end

@@ -35,12 +35,12 @@ class Accounts:
         return f"Accounts({len(self.bodies)})"  # the bodies contain password hashes
 
 
-def _read(client: Client, where: str, body: object = None) -> Any:
-    """Return an answer; an empty one while the security index does not exist."""
+def _read(client: Client, endpoint: str, body: object = None) -> Any:
+    """Return the response, or an empty one if the security index does not exist yet."""
     try:
-        return read(client, where, body=body, method="POST" if body else "GET")
-    except Refused as refusal:
-        if refusal.status == HTTPStatus.NOT_FOUND:
+        return read(client, endpoint, body=body, method="POST" if body else "GET")
+    except Refused as error:
+        if error.status == HTTPStatus.NOT_FOUND:
             return {}
         raise
 
@@ -70,7 +70,7 @@ def save(client: Client) -> Accounts:
 
 def reapply(client: Client, saved: Accounts) -> None:
     """Write the accounts over the restored ones, and revoke restored API keys of disabled users. Raises Failed."""
-    for where, body in saved.bodies.items():
-        insist(client, where, "PUT", body)
+    for endpoint, body in saved.bodies.items():
+        insist(client, endpoint, "PUT", body)
     for name in sorted(saved.disabled):
         state.revoke_keys(client, (serving(views(client)) or list(client.members))[0], name)

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The snapshots in a cluster's repositories, and which of them a restore takes."""
+"""List the snapshots in a cluster's repositories and select one to restore."""
 
 from __future__ import annotations
 
@@ -17,9 +17,9 @@ from ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch.c
 from ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch.health import INDEX
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
 
-#: What is put before the name of our own index when a snapshot is tested.
+#: Prefix for the health check index when it is test-restored from a snapshot.
 TRIAL = "copy-of-"
-#: Indices and data streams that Holdfast or Elasticsearch creates in any cluster, at any moment.
+#: Indices and data streams that Holdfast or Elasticsearch may create automatically in any cluster.
 AUTOMATIC = (
     INDEX,
     TRIAL + INDEX,
@@ -32,7 +32,7 @@ AUTOMATIC = (
 )
 #: Logs and traces, which arrive as soon as a cluster runs.
 TELEMETRY = ("holdfast-logs-*", "holdfast-traces-*")
-#: Stands for the UUID of the running cluster.
+#: Alias for the UUID of the running cluster.
 CURRENT = "current"
 
 
@@ -42,19 +42,22 @@ def matches(name: str, patterns: Sequence[str]) -> bool:
 
 
 def owner(index: str) -> str:
-    """Name the data stream that an index belongs to (`.ds-<stream>-<date>-<number>`), or the index itself."""
+    """Return the data stream of a backing index (`.ds-<stream>-<date>-<number>`), or else the index name."""
     return index[4:].rsplit("-", 2)[0] if index.startswith((".ds-", ".fs-")) else index
 
 
 def is_data(name: str) -> bool:
-    """Whether an index or data stream shows that somebody has used the cluster."""
+    """Whether an index or data stream holds user data."""
     return not name.startswith(".") and not matches(name, AUTOMATIC)
 
 
 @dataclass(frozen=True)
 class Snapshot:
-    """A complete snapshot. `names` are its indices and data streams, `system` the indices of its feature states, and
-    `replaces` the clusters that its cluster was restored from."""
+    """A successful snapshot.
+
+    `names` are its indices and data streams, `system` the indices of its feature states, and `replaces` the clusters
+    that its cluster was restored from.
+    """
 
     copy: restic.Copy
     cluster: str
@@ -63,21 +66,21 @@ class Snapshot:
     replaces: Sequence[str] = ()
 
     @classmethod
-    def of(cls, repository: str, described: Mapping[str, Any]) -> Snapshot:
-        """Read an entry of `GET _snapshot/<repository>/*`."""
-        mark = described["metadata"][snapshots.MARK]
-        system = {name for feature in described.get("feature_states") or () for name in feature["indices"]}
-        plain = {name for name in described["indices"] if owner(name) == name} - system
+    def of(cls, repository: str, info: Mapping[str, Any]) -> Snapshot:
+        """Parse an entry of `GET _snapshot/<repository>/*`."""
+        metadata = info["metadata"][snapshots.MARK]
+        system = {name for feature in info.get("feature_states") or () for name in feature["indices"]}
+        plain = {name for name in info["indices"] if owner(name) == name} - system
         return cls(
-            restic.Copy(repository, described["snapshot"], described["start_time_in_millis"] / 1000),
-            mark["cluster"],
-            sorted(plain | set(described.get("data_streams") or ())),
+            restic.Copy(repository, info["snapshot"], info["start_time_in_millis"] / 1000),
+            metadata["cluster"],
+            sorted(plain | set(info.get("data_streams") or ())),
             sorted(system),
-            mark.get("replaces", ()),
+            metadata.get("replaces", ()),
         )
 
     def has(self, patterns: Sequence[str]) -> bool:
-        """Whether every pattern matches something in it."""
+        """Whether every pattern matches an index or data stream in the snapshot."""
         return all(any(fnmatchcase(name, pattern) for name in self.names) for pattern in patterns)
 
     def __str__(self) -> str:
@@ -86,75 +89,87 @@ class Snapshot:
 
 def load(client: Client, repositories: Sequence[str]) -> tuple[list[Snapshot], list[str]]:
     """Return Holdfast's complete snapshots, oldest first, and a message for each repository that cannot be read."""
-    found: list[Snapshot] = []
+    available: list[Snapshot] = []
     errors = []
     for name in repositories:
         try:
-            found += [Snapshot.of(name, one) for one in snapshots.listed(client, name) if one["state"] == "SUCCESS"]
+            available += [
+                Snapshot.of(name, snapshot)
+                for snapshot in snapshots.listed(client, name)
+                if snapshot["state"] == "SUCCESS"
+            ]
         except Failed as error:
             errors.append(f"repository {name} cannot be read: {error}")
-    return sorted(found, key=lambda one: one.copy.time), errors
+    return sorted(available, key=lambda snapshot: snapshot.copy.time), errors
 
 
-def listing(found: Sequence[Snapshot], current: str, patterns: Sequence[str] = ()) -> list[str]:
-    """Describe the snapshots that have all patterns, newest first."""
+def listing(available: Sequence[Snapshot], current: str, patterns: Sequence[str] = ()) -> list[str]:
+    """Describe the snapshots that match all patterns, newest first."""
     return [
-        f"{one}: cluster {CURRENT if one.cluster == current else one.cluster}, "
-        f"{sum(map(is_data, one.names))} indices and data streams"
-        for one in reversed(found)
-        if one.has(patterns)
+        f"{snapshot}: cluster {CURRENT if snapshot.cluster == current else snapshot.cluster}, "
+        f"{sum(map(is_data, snapshot.names))} indices and data streams"
+        for snapshot in reversed(available)
+        if snapshot.has(patterns)
     ]
 
 
 def choose(
     found: Sequence[Snapshot], current: str, *, target: str = "", cluster: str = "", patterns: Sequence[str] = ()
 ) -> Snapshot:
-    """Return the newest snapshot that fits. Raises Failed if none does, or if it could be of several clusters.
+    """Return the latest matching snapshot. Raises Failed if none matches, or if snapshots of several clusters do.
 
-    found: oldest first. current: the running cluster's UUID. target: a snapshot's name, or the latest time.
-    cluster: a UUID or CURRENT. patterns: what the snapshot must contain.
+    found: oldest first. current: the running cluster's UUID. target: a snapshot name, or the latest allowed time.
+    cluster: a UUID or CURRENT. patterns: the indices that the snapshot must contain.
     """
     if not found:
-        raise Failed("no readable repository has a complete snapshot made by Holdfast")
-    fitting = [one for one in found if cluster in ("", one.cluster) or (cluster, one.cluster) == (CURRENT, current)]
-    if not fitting:
-        raise Failed(f"elasticsearch_restore_cluster: no snapshot is of cluster {cluster}. {_clusters(found, current)}")
-    fitting = _up_to(fitting, target)
-    if not any(one.has(patterns) for one in fitting):
+        raise Failed("no readable repository has a complete snapshot taken by Holdfast")
+    candidates = [
+        snapshot
+        for snapshot in found
+        if cluster in ("", snapshot.cluster) or (cluster, snapshot.cluster) == (CURRENT, current)
+    ]
+    if not candidates:
+        raise Failed(f"elasticsearch_restore_cluster: cluster {cluster} has no snapshots. {_clusters(found, current)}")
+    candidates = _up_to(candidates, target)
+    if not any(snapshot.has(patterns) for snapshot in candidates):
         raise Failed(
-            f"no snapshot that fits has {', '.join(patterns)}; the newest, {fitting[-1]}, has "
-            f"{', '.join(list(filter(is_data, fitting[-1].names))[:20]) or 'no indices'}"
+            f"no matching snapshot contains {', '.join(patterns)}; the latest, {candidates[-1]}, contains "
+            f"{', '.join(list(filter(is_data, candidates[-1].names))[:20]) or 'no indices'}"
         )
-    fitting = [one for one in fitting if one.has(patterns)]
-    # A new cluster that has never held application data is not the one that anybody wants back.
-    used = {one.cluster for one in fitting if any(is_data(name) and not matches(name, TELEMETRY) for name in one.names)}
+    candidates = [snapshot for snapshot in candidates if snapshot.has(patterns)]
+    # Ignore new clusters that have never held application data.
+    used = {
+        snapshot.cluster
+        for snapshot in candidates
+        if any(is_data(name) and not matches(name, TELEMETRY) for name in snapshot.names)
+    }
     if used and not patterns:
-        fitting = [one for one in fitting if one.cluster in used]
-    superseded = {older for one in fitting for older in one.replaces}
-    fitting = [one for one in fitting if one.cluster not in superseded] or fitting
-    if len({one.cluster for one in fitting}) > 1:
+        candidates = [snapshot for snapshot in candidates if snapshot.cluster in used]
+    superseded = {older for snapshot in candidates for older in snapshot.replaces}
+    candidates = [snapshot for snapshot in candidates if snapshot.cluster not in superseded] or candidates
+    if len({snapshot.cluster for snapshot in candidates}) > 1:
         raise Failed(
-            "nothing was restored, because the snapshots are of several clusters. Choose one with "
-            f"-e elasticsearch_restore_cluster=UUID. {_clusters(fitting, current)}"
+            "nothing was restored, because snapshots of several clusters match. Choose one with "
+            f"-e elasticsearch_restore_cluster=UUID. {_clusters(candidates, current)}"
         )
-    return fitting[-1]
+    return candidates[-1]
 
 
-def _up_to(found: Sequence[Snapshot], target: str) -> list[Snapshot]:
-    """Keep the snapshots that a name selects, or those made up to a time. Raises Failed if none is left."""
+def _up_to(available: Sequence[Snapshot], target: str) -> list[Snapshot]:
+    """Filter snapshots by name or by latest time. Raises Failed if none remains."""
     if re.fullmatch(r"[0-9a-f]{8,64}", target):
-        if named := [one for one in found if one.copy.id.startswith(target)]:
+        if named := [snapshot for snapshot in available if snapshot.copy.id.startswith(target)]:
             return named
-        raise Failed(f"there is no snapshot {target}; the newest is {found[-1]}")
-    if older := [one for one in found if not target or one.copy.time <= restic.when(target)]:
+        raise Failed(f"there is no snapshot {target}; the latest is {available[-1]}")
+    if older := [snapshot for snapshot in available if not target or snapshot.copy.time <= restic.when(target)]:
         return older
-    raise Failed(f"no snapshot is older than {target}; the oldest is {found[0]}")
+    raise Failed(f"no snapshot is older than {target}; the oldest is {available[0]}")
 
 
-def _clusters(found: Sequence[Snapshot], current: str) -> str:
-    newest = {one.cluster: one for one in found}
+def _clusters(available: Sequence[Snapshot], current: str) -> str:
+    newest = {snapshot.cluster: snapshot for snapshot in available}
     return "; ".join(
-        f"Cluster {uuid}{' (the running one)' if uuid == current else ''}: newest snapshot {one}, "
-        f"{sum(map(is_data, one.names))} indices and data streams"
-        for uuid, one in newest.items()
+        f"Cluster {uuid}{' (the running one)' if uuid == current else ''}: latest snapshot {snapshot}, "
+        f"{sum(map(is_data, snapshot.names))} indices and data streams"
+        for uuid, snapshot in newest.items()
     )

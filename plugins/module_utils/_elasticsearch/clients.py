@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Connections of programs: Elasticsearch tells where each comes from and since when, and not who logs in there."""
+"""Client connections, for which Elasticsearch reports the source address and start time but not the user."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ from typing import Any
 
 from ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch.client import Client, read
 
-#: What an exporter asks the member of its own host for.
+#: Endpoints that the exporter queries on its local member.
 FIGURES = ("/_nodes", "/_cluster", "/_cat")
 
 
@@ -19,29 +19,31 @@ def _host(address: str) -> str:
     return address.rpartition(":")[0].strip("[]")
 
 
-def _program(one: Mapping[str, Any]) -> str:
-    """Return the address of the host whose program has a connection; empty when it is an exporter's.
+def _program(connection: Mapping[str, Any]) -> str:
+    """Return the source address of a client connection, or an empty string for the exporter's.
 
     A connection has no addresses before its first request.
     """
-    source, place = _host(one.get("remote_address", "")), one.get("last_uri", "")
-    figures = place == "/" or place.startswith(FIGURES)
-    return "" if figures and source == _host(one.get("local_address", "")) else source
+    source, uri = _host(connection.get("remote_address", "")), connection.get("last_uri", "")
+    is_metrics = uri == "/" or uri.startswith(FIGURES)
+    return "" if is_metrics and source == _host(connection.get("local_address", "")) else source
 
 
-def older(said: Mapping[str, Any], hosts: Collection[str], moment: float) -> list[str]:
-    """Describe the open connections from these addresses that began before a moment (seconds since 1970).
+def older(stats: Mapping[str, Any], hosts: Collection[str], cutoff: float) -> list[str]:
+    """Describe the open connections from these addresses that were opened before a Unix timestamp.
 
-    said: `_nodes/stats/http`.
+    stats: the response of `_nodes/stats/http`.
     """
     return sorted(
-        f"{one['remote_address']} at {node['name']} ({one.get('agent') or 'no name'})"
-        for node in said["nodes"].values()
-        for one in node.get("http", {}).get("clients", ())
-        if "closed_time_millis" not in one and one["opened_time_millis"] / 1000 < moment and _program(one) in hosts
+        f"{connection['remote_address']} at {node['name']} ({connection.get('agent') or 'no name'})"
+        for node in stats["nodes"].values()
+        for connection in node.get("http", {}).get("clients", ())
+        if "closed_time_millis" not in connection
+        and connection["opened_time_millis"] / 1000 < cutoff
+        and _program(connection) in hosts
     )
 
 
-def look(client: Client, hosts: Collection[str], moment: float) -> list[str]:
-    """Ask all members. Raises Failed."""
-    return older(read(client, "/_nodes/stats/http"), hosts, moment)
+def look(client: Client, hosts: Collection[str], cutoff: float) -> list[str]:
+    """Return the old connections of all members. Raises Failed."""
+    return older(read(client, "/_nodes/stats/http"), hosts, cutoff)

@@ -1,10 +1,10 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""How an Elasticsearch cluster begins, and how a run sees whether there is one.
+"""Detect and bootstrap an Elasticsearch cluster.
 
-A member that starts without data founds nothing: it waits until a master lets it in. Whether there is a cluster is
-asked of the members themselves; no file tells.
+A member that starts without data never bootstraps on its own: it waits to join a master. Whether a cluster exists is
+determined by querying the members, not from a marker file.
 """
 
 from __future__ import annotations
@@ -24,63 +24,65 @@ from ansible_collections.holdfast.platform.plugins.module_utils._host import dur
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed, run
 from ansible_collections.holdfast.platform.plugins.module_utils._host.wait import REAL, Clock, until
 
-#: Names the founders to the next start alone: the unit removes it.
+#: Passes the initial master nodes to the next start only. The unit then deletes the file.
 ENVIRONMENT = Path("/var/lib/holdfast/elasticsearch/first-start")
 
 
 def judge(found: Mapping[str, View | str]) -> bool | str:
-    """Whether there is a cluster with a master, from what each member says; a text when that can't be told yet."""
+    """Return whether the members' views show a cluster with a master, or a message if that is still unknown."""
     if serving(found):
         return True
-    silent = {name: view for name, view in found.items() if isinstance(view, str)}
+    unreachable = {name: view for name, view in found.items() if isinstance(view, str)}
     waiting = sorted(name for name, view in found.items() if isinstance(view, View) and not view.alone)
-    if not silent and not waiting:
+    if not unreachable and not waiting:
         return False
-    reasons = [f"{', '.join(waiting)} can't choose a master, for too few of them run"] if waiting else []
-    if silent:
-        names, said = ", ".join(sorted(silent)), "; ".join(silent.values())
-        reasons.append(f"{names} may have the cluster's data, but gives no answer: {said}")
+    reasons = [f"{', '.join(waiting)} cannot elect a master without a quorum"] if waiting else []
+    if unreachable:
+        names, errors = ", ".join(sorted(unreachable)), "; ".join(unreachable.values())
+        reasons.append(f"{names} may hold the cluster's data but is unreachable: {errors}")
     return (
-        f"no Elasticsearch member has a master: {', and '.join(reasons)}. Start them all. A new cluster is formed by "
-        "all its members in one run (without --limit)"
+        f"no Elasticsearch member has a master: {', and '.join(reasons)}. Start all members. To bootstrap a new "
+        "cluster, include all its members in one run (without --limit)"
     )
 
 
 def formed(client: Client, seconds: float, clock: Clock = REAL) -> bool:
-    """Whether there is a cluster. Raises Failed when it can't be told within seconds."""
-    found: bool | str = ""
+    """Whether a cluster exists. Raises Failed if that is still unknown after the timeout."""
+    status: bool | str = ""
 
-    def look() -> str:
-        nonlocal found
-        found = judge(views(client))
-        return found if isinstance(found, str) else ""
+    def poll() -> str:
+        nonlocal status
+        status = judge(views(client))
+        return status if isinstance(status, str) else ""
 
-    if reason := until(look, seconds, 1, clock):
+    if reason := until(poll, seconds, 1, clock):
         raise Failed(reason)
-    return bool(found)
+    return bool(status)
 
 
 def older(directories: Sequence[str]) -> list[Loss]:
-    """Describe the older clusters of which shared directories hold snapshots. Other repositories can't be asked before
-    there is a cluster."""
+    """Describe the previous clusters that have snapshots in shared file system repositories.
+
+    Other repository types cannot be read until a cluster exists.
+    """
     losses = []
     for directory in map(Path, directories):
-        newest = directory / "index.latest"  # the number of its newest list of snapshots, in eight bytes
-        if newest.exists():
-            number = int.from_bytes(newest.read_bytes(), "big")
-            what = (
-                f"{directory} holds copies of an older elasticsearch. To have it back, restore it: holdfast restore "
-                "elasticsearch (or the playbook restore with the tag elasticsearch). A new one would "
-                "begin empty; it leaves the old copies where they are"
+        latest = directory / "index.latest"  # the repository generation, as an 8-byte integer
+        if latest.exists():
+            generation = int.from_bytes(latest.read_bytes(), "big")
+            message = (
+                f"{directory} contains snapshots of a previous elasticsearch cluster. To restore it, run: holdfast "
+                "restore elasticsearch (or the restore playbook with the tag elasticsearch). A new cluster would "
+                "start empty and leave the old snapshots in place"
             )
-            losses.append(Loss(f"elasticsearch/{directory.name}-{number}", what))
+            losses.append(Loss(f"elasticsearch/{directory.name}-{generation}", message))
     return losses
 
 
-def found(unit: str, founders: Sequence[str]) -> None:
-    """Start this member anew as one of those that found a cluster, once most of them see each other. Raises Failed."""
+def found(unit: str, initial_masters: Sequence[str]) -> None:
+    """Restart this member to bootstrap a cluster once a majority of the initial masters connect. Raises Failed."""
     ENVIRONMENT.parent.mkdir(mode=0o755, parents=True, exist_ok=True)
-    durable.write(ENVIRONMENT, f"HOLDFAST_FIRST_START=-Ecluster.initial_master_nodes={','.join(founders)}\n")
+    durable.write(ENVIRONMENT, f"HOLDFAST_FIRST_START=-Ecluster.initial_master_nodes={','.join(initial_masters)}\n")
     try:
         run(["systemctl", "restart", "--", unit])
     finally:
@@ -91,11 +93,13 @@ def found(unit: str, founders: Sequence[str]) -> None:
 def joined(client: Client, name: str, seconds: float, clock: Clock = REAL) -> None:
     """Wait until a member has a master. Raises Failed."""
 
-    def look() -> str:
+    def poll() -> str:
         view = views(client)[name]
         if isinstance(view, str):
             return view
-        return "" if view.master else f"{name} hears of no master"
+        return "" if view.master else f"{name} has not discovered a master"
 
-    if reason := until(look, seconds, 1, clock):
-        raise Failed(f"{name} is in no cluster after {seconds:g} s: {reason}; see /var/log/elasticsearch there")
+    if reason := until(poll, seconds, 1, clock):
+        raise Failed(
+            f"{name} has not joined a cluster after {seconds:g} s: {reason}; see /var/log/elasticsearch on that host"
+        )

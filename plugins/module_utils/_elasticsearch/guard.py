@@ -1,10 +1,10 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""May this Elasticsearch member stop now?
+"""Decide whether an Elasticsearch member can stop safely.
 
-It may when every shard that it holds has a copy elsewhere, and no copy is on its way. While it is away no lost copy is
-made anew: the others would copy all that it holds, for a restart of a minute.
+A member can stop if each of its shards has a copy elsewhere and no shard is initializing or relocating. Replica
+allocation is disabled while it is down, so that the others do not rebuild all its shards during a one-minute restart.
 
 An index that is configured without replicas does not count. It is unavailable while its member restarts.
 """
@@ -24,15 +24,15 @@ from ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch.p
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
 from ansible_collections.holdfast.platform.plugins.module_utils._host.wait import REAL, Clock, until
 
-#: Seconds in which a member has to be back, and in which somebody has to take the order to make copies again.
+#: Timeouts in seconds for a member to rejoin, and for re-enabling shard allocation.
 BACK, WIDEN = 300, 60
-#: Where all shards are listed.
+#: Endpoint that lists all shards.
 SHARDS = "/_cat/shards?format=json&h=index,shard,prirep,state,node"
 
 
 @dataclass(frozen=True)
 class Shard:
-    """One copy of a part of an index, on a member or (empty) on none; state as Elasticsearch calls it."""
+    """One shard copy, with its Elasticsearch state and its member (empty if unassigned)."""
 
     index: str
     number: str
@@ -42,15 +42,15 @@ class Shard:
 
     @property
     def works(self) -> bool:
-        """Whether it answers."""
+        """Whether the shard serves requests."""
         return self.state in ("STARTED", "RELOCATING")
 
 
-def read_shards(said: Sequence[Mapping[str, Any]]) -> list[Shard]:
-    """Read the columns SHARDS. A shard that moves is on `from -> to ...`."""
+def read_shards(rows: Sequence[Mapping[str, Any]]) -> list[Shard]:
+    """Parse the response of SHARDS. The node of a relocating shard has the form `from -> to ...`."""
     return [
-        Shard(one["index"], one["shard"], one["state"], (one["node"] or "").split(" ")[0], one["prirep"] == "p")
-        for one in said
+        Shard(row["index"], row["shard"], row["state"], (row["node"] or "").split(" ")[0], row["prirep"] == "p")
+        for row in rows
     ]
 
 
@@ -60,7 +60,7 @@ def _some(indices: set[str]) -> str:
 
 @dataclass(frozen=True)
 class State:
-    """One look: what each member says, all shards, and why these could not be read."""
+    """The observed cluster state: each member's view, all shards, and any error from listing the shards."""
 
     views: Mapping[str, View | str]
     shards: Sequence[Shard] = ()
@@ -69,89 +69,89 @@ class State:
     def _unfit(self, name: str) -> str:
         view = self.views[name]
         if isinstance(view, str):
-            return f"{name} does not answer: {view}"
+            return f"{name} is unreachable: {view}"
         if not view.master:
-            return f"{name} hears of no master"
+            return f"{name} has not discovered a master"
         missing = sorted(set(self.views) - view.nodes)
         return f"{name} does not see {', '.join(missing)}" if missing else ""
 
     def down(self, name: str) -> bool:
-        """Tell whether the member is in no cluster: it neither answers, nor do others see it."""
+        """Whether the member has never joined a cluster, or is unreachable and not seen by any other member."""
         view = self.views[name]
         if isinstance(view, View):
             return view.alone
         return not any(name in other.nodes for other in self.views.values() if isinstance(other, View))
 
     def leads(self, name: str) -> bool:
-        """Tell whether the member is the master."""
+        """Whether the member is the master."""
         return any(isinstance(view, View) and view.master == name for view in self.views.values())
 
     def successor(self, name: str) -> str:  # noqa: ARG002 - the interface
-        """Name nobody: a master that stops is replaced within a second, by whom the others choose."""
+        """Return no successor, because the others elect a new master within a second."""
         return ""
 
     def copies(self) -> Counter[tuple[str, str]]:
-        """Count the copies that answer, by shard."""
+        """Count the active copies of each shard."""
         return Counter((shard.index, shard.number) for shard in self.shards if shard.works)
 
     def reasons(self, name: str) -> list[str]:
-        """Say why the member may not stop now. A cluster of one may: nobody else could take over."""
+        """Return the reasons why the member cannot stop now. A single-node cluster can always stop."""
         if self.down(name) or len(self.views) == 1:
             return []
-        found = [reason for other in self.views if other != name and (reason := self._unfit(other))]
+        problems = [reason for other in self.views if other != name and (reason := self._unfit(other))]
         if self.error:
-            return [*found, self.error]
+            return [*problems, self.error]
         copies = self.copies()
         moving = {shard.index for shard in self.shards if shard.state in ("INITIALIZING", "RELOCATING")}
         # A replica is listed even while it is unassigned.
         replicated = {shard.index for shard in self.shards if not shard.primary}
-        alone = replicated & {
+        unprotected = replicated & {
             shard.index
             for shard in self.shards
             if shard.member == name and shard.works and copies[shard.index, shard.number] == 1
         }
-        found += [Passing(f"copies are on their way: {_some(moving)}")] if moving else []
-        return found + ([f"nobody else has a copy of {_some(alone)}"] if alone else [])
+        problems += [Passing(f"shards are initializing or relocating: {_some(moving)}")] if moving else []
+        return problems + ([f"no other member has an active shard copy of {_some(unprotected)}"] if unprotected else [])
 
     def missing(self, name: str, before: State | None) -> list[str]:
-        """Say what the member still lacks: it has to be seen, and every shard to have as many copies as before."""
-        found = [reason for reason in map(self._unfit, self.views) if reason]
-        if found or self.error:
-            return [*found, *filter(None, [self.error])]
-        now, then = self.copies(), before.copies() if before else Counter()
+        """Return why the member is not in sync: it must rejoin, and each shard must have as many copies as before."""
+        problems = [reason for reason in map(self._unfit, self.views) if reason]
+        if problems or self.error:
+            return [*problems, *filter(None, [self.error])]
+        current, previous = self.copies(), before.copies() if before else Counter()
         known = {(shard.index, shard.number) for shard in self.shards}
-        lacking = {shard[0] for shard, count in then.items() if shard in known and now[shard] < count}
-        return [f"{name} has not caught up with {_some(lacking)}"] if lacking else []
+        behind = {shard[0] for shard, count in previous.items() if shard in known and current[shard] < count}
+        return [f"{name} has not caught up with {_some(behind)}"] if behind else []
 
 
 class Adapter:
-    """Reaches every member."""
+    """The guard adapter for an Elasticsearch cluster."""
 
     units = frozenset(("elasticsearch.service",))
     leaders = False
 
     def __init__(self, client: Client, clock: Clock = REAL) -> None:
-        """Keep how to reach the members."""
+        """Store the client and the clock."""
         self.client, self.clock = client, clock
 
     def load(self) -> State:
-        """Ask all."""
+        """Query all members for the cluster state."""
         views = elasticsearch.views(self.client)
-        living = serving(views)
-        if not living:
+        available = serving(views)
+        if not available:
             return State(views, error="no member has a master")
         try:
-            said = self.client.ask(living[0], SHARDS, seconds=ALL)
+            rows = self.client.ask(available[0], SHARDS, seconds=ALL)
         except Failed as error:
             return State(views, error=str(error))
-        return State(views, read_shards(said))
+        return State(views, read_shards(rows))
 
     def hand_over(self, name: str, successor: str) -> None:
         """Do nothing: see State.successor."""
 
     @contextmanager
     def away(self, name: str, *, returns: bool) -> Iterator[None]:
-        """Let no lost copy be made anew while the member is away, and let them again whatever happens meanwhile."""
+        """Disable replica allocation while the member is down, and always re-enable it afterwards."""
         if not returns or len(self.client.members) == 1:
             yield
             return
@@ -166,13 +166,16 @@ class Adapter:
         """Stop the allocation of replicas, and flush."""
         if others := [member for member in self.client.members if member != name]:
             self._tell(others, NARROW)
-            with suppress(Failed):  # it only makes the return quicker
+            with suppress(Failed):  # the flush only speeds up recovery
                 self._try(others, lambda member: self.client.ask(member, "/_flush", method="POST", seconds=ALL))
 
     def resume(self) -> None:
         """Allow the allocation of replicas again."""
         if reason := until(self._widened, WIDEN, 1, self.clock):
-            raise Failed(f"{reason}. Lost copies are not made anew until {ALLOCATION} is all again: run the site again")
+            raise Failed(
+                f"{reason}. Missing replicas are not allocated until {ALLOCATION} is reset to all: "
+                "rerun `holdfast deploy`"
+            )
 
     def _widened(self) -> str:
         try:
@@ -186,22 +189,22 @@ class Adapter:
         self._try(members, lambda member: self.client.ask(member, "/_cluster/settings", method="PUT", body=body))
 
     def _try(self, members: Sequence[str], act: Callable[[str], object]) -> None:
-        """Let the first member do it that can. Raises Failed with what each said."""
-        said = []
+        """Try the action on each member until it succeeds. Raises Failed with all errors."""
+        errors = []
         for member in members:
             try:
                 act(member)
             except Failed as error:
-                said.append(str(error))
+                errors.append(str(error))
             else:
                 return
-        raise Failed("; ".join(said))
+        raise Failed("; ".join(errors))
 
 
-def made(given: Mapping[str, Any]) -> Adapter:
-    """Make it out of the option `guard`."""
-    access = given["access"]
-    return Adapter(Client(given["members"], access["ca"], access["user"], access["password"]))
+def made(options: Mapping[str, Any]) -> Adapter:
+    """Create the adapter from the `guard` option."""
+    access = options["access"]
+    return Adapter(Client(options["members"], access["ca"], access["user"], access["password"]))
 
 
 GUARDS = {"elasticsearch": made}

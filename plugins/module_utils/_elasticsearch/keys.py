@@ -1,13 +1,13 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""API keys, with which programs log in instead of a password.
+"""API keys, which applications use instead of a password.
 
-Elasticsearch chooses a key's value, and tells it once. So the program's own user makes the key on the program's host,
-and the program's file is the only place that has it. A key's name says which host and file it is for.
+Elasticsearch generates a key's secret and returns it only once. The key is therefore created on the application's host,
+as the application's user, and stored only in the credential file. The key's name identifies that host and file.
 
-A key can do what its declaration says, as far as its user could when Elasticsearch was last told of the key. It goes on
-when its user is gone: who takes a user away takes its keys back (`state`).
+A key has its declared privileges, limited to those its user had when the key was last updated. Keys outlive their user,
+so `state` invalidates them when it removes a user.
 """
 
 from __future__ import annotations
@@ -26,16 +26,16 @@ from ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch.p
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
 
 PLACE = "/_security/api_key"
-#: What a key says of itself is below this name in its metadata.
+#: The metadata field that records a key's declaration.
 MARK = "holdfast"
-#: For how long a key works on when another one has taken its place: a program may hold on to it for a while.
+#: How long a replaced key stays valid, because an application may keep using it for a while.
 LEFT = "1d"
-#: What the file of a program may have of a key.
+#: The fields of a key that a credential file may contain.
 PARTS = ("id", "api_key", "encoded")
 
 
 def found(text: str) -> dict[str, str]:
-    """Return the parts of the key that a text has somewhere in its encoded form; empty when it has none."""
+    """Find an encoded API key in a string and return its fields; empty if there is none."""
     for encoded in re.findall(r"[A-Za-z0-9+/]{16,}={0,2}", text):
         try:
             pair = base64.b64decode(encoded, validate=True).decode("ascii")
@@ -46,137 +46,143 @@ def found(text: str) -> dict[str, str]:
     return {}
 
 
-def mark(given: Mapping[str, Any]) -> dict[str, str]:
-    """Return what a key has to say of its declaration: `role_descriptors` and `expiration`."""
-    return {"expiration": given["expiration"], "roles": fingerprint(given["role_descriptors"])}
+def mark(declaration: Mapping[str, Any]) -> dict[str, str]:
+    """Return the metadata that records the declared `role_descriptors` and `expiration`."""
+    return {"expiration": declaration["expiration"], "roles": fingerprint(declaration["role_descriptors"])}
 
 
 def said(key: Mapping[str, Any]) -> Mapping[str, str]:
-    """Return what a key says of its declaration. key: as Elasticsearch describes it."""
-    says: Mapping[str, str] = (key.get("metadata") or {}).get(MARK) or {}
-    return says
+    """Return the declaration recorded in the metadata of a key, as returned by Elasticsearch."""
+    metadata: Mapping[str, str] = (key.get("metadata") or {}).get(MARK) or {}
+    return metadata
 
 
 def ends(key: Mapping[str, Any], now: float) -> bool:
-    """Whether two thirds of a key's life are over: then it is time for another one. now: in seconds since 1970."""
-    end = key.get("expiration")
-    return end is not None and now * 1000 > end - (end - key["creation"]) / 3
+    """Whether two thirds of a key's lifetime have passed at the Unix timestamp `now`."""
+    expiry = key.get("expiration")
+    return expiry is not None and now * 1000 > expiry - (expiry - key["creation"]) / 3
 
 
-def stays(key: Mapping[str, Any], given: Mapping[str, Any], now: float) -> bool:
-    """Whether a key can stay in use. One that may do something else than is declared can: it is told."""
-    return said(key).get("expiration") == given["expiration"] and not ends(key, now)
+def stays(key: Mapping[str, Any], declaration: Mapping[str, Any], now: float) -> bool:
+    """Whether a key can stay in use. Outdated privileges do not matter, because they are updated in place."""
+    return said(key).get("expiration") == declaration["expiration"] and not ends(key, now)
 
 
 def surplus(keys: Iterable[Mapping[str, Any]], used: str) -> list[str]:
-    """Return the ids of the keys that another one has replaced, or that a killed run has made, and that nobody has told
-    yet to end. used: the id of the one in use."""
+    """Return the IDs of replaced keys, and of keys left by an interrupted run, that are not yet set to expire.
+
+    used: the ID of the active key.
+    """
     return [str(key["id"]) for key in keys if key["id"] != used and said(key)]
 
 
 class Holder(Client):
-    """Who logs in with a key."""
+    """A client that authenticates with an API key."""
 
     def __init__(self, members: Mapping[str, str], ca: str, key: Mapping[str, str]) -> None:
-        """Take how to reach the cluster, and the parts of the key."""
+        """Store the connection settings and the key."""
         super().__init__(members, ca, "", "")
         self._headers["Authorization"] = f"ApiKey {key['encoded']}"
 
 
 def itself(members: Mapping[str, str], ca: str, key: Mapping[str, str], patience: float = 0) -> dict[str, Any] | None:
-    """Log in with a key, and return what Elasticsearch says of it, which any key may ask; None when it is refused.
+    """Authenticate with a key and return its own details, which any key may read; None if the key is rejected.
 
-    Raises Failed when no member answers for patience (seconds).
+    Raises Failed if no member responds within the timeout (in seconds).
     """
     try:
         said: dict[str, Any] = read(Holder(members, ca, key), f"{PLACE}?id={key['id']}", patience)["api_keys"][0]
-    except Refused as refusal:
-        if refusal.status == HTTPStatus.UNAUTHORIZED:
+    except Refused as error:
+        if error.status == HTTPStatus.UNAUTHORIZED:
             return None
         raise
     return said
 
 
 class Keys:
-    """The keys of one program's file, of which the file has the one in use."""
+    """The API keys of one credential file, which contains the active key."""
 
     def __init__(self, client: Client, file: Path, given: Mapping[str, Any], *, check: bool) -> None:
-        """Take how to reach the cluster as the program's user. given: the keys' `name`, and as Elasticsearch calls them
-        `role_descriptors` and `expiration`, which is empty for one without an end. check: only look."""
+        """Store the client, which authenticates as the application's user, and the declaration.
+
+        given: the keys' `name`, `role_descriptors` and `expiration` (empty for no expiry). check: change nothing.
+        """
         self.client, self.file, self.given, self.check = client, file, given, check
         self.patience = 0 if check else PATIENCE
 
-    def _ask(self, method: str, where: str = "", body: object = None) -> Any:
-        """Ask the members in turn. What is asked here may be done twice. Raises Failed."""
+    def _ask(self, method: str, suffix: str = "", body: object = None) -> Any:
+        """Send a request to the members in turn; it must be safe to repeat. Raises Failed."""
         try:
-            return read(self.client, f"{PLACE}{where}", self.patience, body, method)
-        except Refused as refusal:
-            if refusal.status == HTTPStatus.FORBIDDEN:
+            return read(self.client, f"{PLACE}{suffix}", self.patience, body, method)
+        except Refused as error:
+            if error.status == HTTPStatus.FORBIDDEN:
                 raise Refused(
-                    f"this user may not make API keys: one of its roles needs the cluster privilege "
-                    f"manage_own_api_key ({refusal})",
-                    refusal.status,
-                ) from refusal
-            if refusal.status in (HTTPStatus.BAD_REQUEST, HTTPStatus.METHOD_NOT_ALLOWED):
-                raise Refused(f"Elasticsearch does not take this API key: {refusal}", refusal.status) from refusal
+                    f"this user is not allowed to create API keys: one of its roles needs the cluster privilege "
+                    f"manage_own_api_key ({error})",
+                    error.status,
+                ) from error
+            if error.status in (HTTPStatus.BAD_REQUEST, HTTPStatus.METHOD_NOT_ALLOWED):
+                raise Refused(f"Elasticsearch rejected the API key request: {error}", error.status) from error
             raise
 
     def _living(self) -> list[dict[str, Any]]:
-        """Return those that work, as Elasticsearch describes them."""
+        """Return the keys that are neither invalidated nor expired."""
         keys = self._ask("GET", f"?owner=true&name={path(self.given['name'])[1:]}")["api_keys"]
         now = time.time() * 1000
         return [key for key in keys if not key["invalidated"] and key.get("expiration", now + 1) > now]
 
     def held(self) -> dict[str, str]:
-        """Return the parts of the key that the file has; empty when it has none."""
+        """Return the fields of the key in the file; empty if there is none."""
         try:
             return found(self.file.read_text(encoding="utf-8", errors="replace"))
         except OSError:
             return {}
 
     def get(self) -> tuple[dict[str, str], bool]:
-        """Return the parts of the key that the file has to have, and whether one that it has already was told to do
-        something else. In check mode the parts of a key that has to be made are empty. Raises Failed."""
-        held = self.held()
-        told = self._keep(held) if held else None
-        if told is None:
+        """Return the fields of the key for the file, and whether the existing key was updated. Raises Failed.
+
+        In check mode, a key that would be created has empty fields.
+        """
+        stored = self.held()
+        updated = self._keep(stored) if stored else None
+        if updated is None:
             return (dict.fromkeys(PARTS, "") if self.check else self._make()), False
-        return held, told
+        return stored, updated
 
     def _keep(self, held: Mapping[str, str]) -> bool | None:
-        """Let a key do what is declared; whether that was a change. None when there has to be another key."""
+        """Apply the declared privileges and return whether they changed; None if the key must be replaced."""
         try:
             key = next((key for key in self._living() if key["id"] == held["id"]), None)
         except Failed as failure:
-            # An earlier step of the run makes the cluster, and the user.
-            later = not isinstance(failure, Refused) or failure.status == HTTPStatus.UNAUTHORIZED
-            if self.check and later:
+            # In check mode the cluster and the user may not exist yet: an earlier task creates them.
+            pending = not isinstance(failure, Refused) or failure.status == HTTPStatus.UNAUTHORIZED
+            if self.check and pending:
                 return None
             raise
         if key is None or not stays(key, self.given, time.time()):
             return None
-        if not itself(self.client.members, self.client.ca, held, self.patience):  # somebody has changed the file
+        if not itself(self.client.members, self.client.ca, held, self.patience):  # the file was modified
             return None
         if self.check:
             return said(key) != mark(self.given)
-        # Told each time, for then the key has the privileges that its user has today.
+        # Always update, so that the key picks up its user's current privileges.
         return bool(self._ask("PUT", path(held["id"]), self._body())["updated"])
 
     def _make(self) -> dict[str, str]:
-        """Make a key; return its parts. Raises Failed."""
+        """Create a key and return its fields. Raises Failed."""
         body = {**self._body(), "name": self.given["name"]}
         if self.given["expiration"]:
             body["expiration"] = self.given["expiration"]
-        made = self._ask("POST", body=body)
-        return {part: made[part] for part in PARTS}
+        created = self._ask("POST", body=body)
+        return {part: created[part] for part in PARTS}
 
     def _body(self) -> dict[str, Any]:
         return {"role_descriptors": self.given["role_descriptors"], "metadata": {MARK: mark(self.given)}}
 
     def leave(self, used: str) -> bool:
-        """Let all others end soon. Returns whether there were any. Raises Failed."""
+        """Set all other keys to expire soon, and return whether there were any. Raises Failed."""
         others = surplus(self._living(), used)
         for key in others if not self.check else ():
-            # Without its mark it is taken for nobody's, and stays in no file.
+            # Clearing the metadata makes the key unmanaged, so no file keeps it.
             self._ask("PUT", path(key), {"expiration": LEFT, "metadata": {}})
         return bool(others)

@@ -17,21 +17,21 @@ from ansible_collections.holdfast.platform.plugins.module_utils._host.run import
 
 PROGRAM = Path("/usr/share/elasticsearch/bin/elasticsearch-keystore")
 KEYSTORE = Path("/etc/elasticsearch/elasticsearch.keystore")
-#: What is declared, by name; no file when nothing is.
+#: The declared settings by name. The file is absent if there are none.
 DECLARED = Path("/etc/holdfast/elasticsearch/keystore.json")
-#: The names that came from there: others are left alone.
+#: The names of the managed settings. Other keystore entries are left alone.
 OURS = Path("/etc/holdfast/elasticsearch/keystore.names")
-#: What was declared and what the keystore was when it had all of it: the program takes seconds each time.
+#: Digest of the declaration and the keystore after the last sync. Avoids calls to the tool, which take seconds each.
 FILLED = Path("/etc/holdfast/elasticsearch/keystore.filled")
-#: Settings whose value is a whole file, in JSON.
+#: Suffix of settings whose value is the content of a JSON file.
 _FILE = ".credentials_file"
 
 
 def line(name: str, value: Any) -> str:
-    """Return a value as the keystore's program reads it, in one line. Raises Failed."""
+    """Format a value as one input line for `elasticsearch-keystore`. Raises Failed."""
     if isinstance(value, Mapping):
         if not name.endswith(_FILE):
-            raise Failed(f"elasticsearch_keystore: {name} has names below it: write the whole name, with dots")
+            raise Failed(f"elasticsearch_keystore: {name} has nested keys: use the full dotted setting name")
         return json.dumps(value)
     text = json.dumps(value) if isinstance(value, (bool, int, float)) else str(value or "").strip("\r\n")
     if not text:
@@ -41,25 +41,25 @@ def line(name: str, value: Any) -> str:
             return json.dumps(json.loads(text))
         except ValueError as error:
             raise Failed(
-                f"elasticsearch_keystore: {name} has several lines, which only a file in JSON may have"
+                f"elasticsearch_keystore: {name} has several lines, which is only allowed for a JSON file"
             ) from error
     return text
 
 
 def state() -> str:
-    """Return a digest of what is declared and of the keystore as it is."""
+    """Return a digest of the declared settings and the current keystore."""
     parts = [path.read_bytes() if path.exists() else b"" for path in (DECLARED, KEYSTORE)]
     return hashlib.sha256(b"".join(hashlib.sha256(part).digest() for part in parts)).hexdigest()
 
 
 def bring(declared: Mapping[str, Any]) -> None:
-    """Bring the keystore to what is declared. Raises Failed."""
+    """Update the keystore to match the declared settings. Raises Failed."""
     lines = {name: line(name, value) for name, value in declared.items()}
-    ours = set(OURS.read_text(encoding="utf-8").split()) if OURS.exists() else set()
-    if not lines and not ours:
+    managed = set(OURS.read_text(encoding="utf-8").split()) if OURS.exists() else set()
+    if not lines and not managed:
         return
-    # Whoever goes on after a death in between has to know them.
-    OURS.write_text("\n".join(sorted(ours | lines.keys())), encoding="utf-8")
+    # Record the names first, so that the next run knows them if this one is interrupted.
+    OURS.write_text("\n".join(sorted(managed | lines.keys())), encoding="utf-8")
     env = {"ES_PATH_CONF": "/etc/elasticsearch"}
     if lines:
         run(
@@ -67,16 +67,16 @@ def bring(declared: Mapping[str, Any]) -> None:
             stdin="".join(f"{text}\n" for text in lines.values()),
             env=env,
         )
-    if gone := ours - lines.keys():
-        held = run([str(PROGRAM), "list"], env=env).out.split()
-        if gone := gone.intersection(held):
-            run([str(PROGRAM), "remove", *sorted(gone)], env=env)
+    if obsolete := managed - lines.keys():
+        existing = run([str(PROGRAM), "list"], env=env).out.split()
+        if obsolete := obsolete.intersection(existing):
+            run([str(PROGRAM), "remove", *sorted(obsolete)], env=env)
     OURS.write_text("\n".join(sorted(lines)), encoding="utf-8")
     FILLED.write_text(state(), encoding="ascii")
 
 
 def main() -> int:
-    """What runs before each start of a member, and before a change of its files is taken."""
+    """Sync the keystore before each start of a member, and to validate a configuration change."""
     if not PROGRAM.exists():  # check mode on a new host
         return 0
     os.umask(0o077)

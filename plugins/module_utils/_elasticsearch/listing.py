@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The snapshots of Elasticsearch, for `backup list`."""
+"""List Elasticsearch snapshots for `backup list`."""
 
 from __future__ import annotations
 
@@ -19,20 +19,22 @@ def repositories(_service: str) -> list[Repository]:
     """List the repositories with the settings of the backup timer. Raises Failed."""
     if not SETTINGS.exists():
         return []
-    given = json.loads(SETTINGS.read_text(encoding="utf-8"))
-    client = Client(**given["access"])
+    config = json.loads(SETTINGS.read_text(encoding="utf-8"))
+    client = Client(**config["access"])
     current = snapshots.identity(client)
-    found = []
-    for name in given["repositories"]:
-        held, errors = catalog.load(client, [name])
+    result = []
+    for name in config["repositories"]:
+        entries, errors = catalog.load(client, [name])
         backups = [
             Backup(
-                one.copy.id, one.copy.time, "" if one.cluster == current else f"of the previous cluster {one.cluster}"
+                entry.copy.id,
+                entry.copy.time,
+                "" if entry.cluster == current else f"of the previous cluster {entry.cluster}",
             )
-            for one in held
+            for entry in entries
         ]
-        found.append(Repository(name, backups=backups, error="; ".join(errors)))
-    return found
+        result.append(Repository(name, backups=backups, error="; ".join(errors)))
+    return result
 
 
 LISTINGS = {"elasticsearch": repositories}

@@ -1,11 +1,11 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What an Elasticsearch cluster keeps about itself, as data: kinds of objects, each with a name and a body.
+"""Plan changes to the settings and objects of an Elasticsearch cluster. Each object has a kind, a name and a body.
 
-Elasticsearch gives back what it got in a form of its own, with defaults and texts for numbers. So nothing compares the
-two: a ledger in the cluster has two fingerprints of each declared object, that of the declaration and that of what
-Elasticsearch made of it. Where both are as they were, nobody has changed anything.
+Elasticsearch normalizes objects: it adds defaults and returns numbers as strings. Declared and live objects are
+therefore never compared directly. Instead, a ledger in the cluster holds two fingerprints per declared object: one of
+the declaration and one of the stored result. If both still match, the object is unchanged.
 """
 
 from __future__ import annotations
@@ -23,33 +23,33 @@ Key = tuple[str, str]
 Objects = dict[Key, Any]
 #: The component template that holds the ledger, in its `_meta`. No index uses it.
 LEDGER = "holdfast-declared"
-#: What Elasticsearch itself counts and dates in objects.
+#: Timestamp fields that Elasticsearch adds to objects.
 OWN = {"created_date", "created_date_millis", "modified_date", "modified_date_millis"}
 
 
 def _listed(section: str, body: str) -> Callable[[Any], dict[str, Any]]:
-    """Read answers of the form {section: [{name, body}]}."""
-    return lambda said: {entry["name"]: entry[body] for entry in said[section]}
+    """Return a parser for responses of the form {section: [{name, body}]}."""
+    return lambda response: {entry["name"]: entry[body] for entry in response[section]}
 
 
-def _named(said: Any) -> dict[str, Any]:
-    """Read answers of the form {name: body}, without what belongs to Elasticsearch itself."""
-    return {name: body for name, body in said.items() if not (body.get("metadata") or {}).get("_reserved")}
+def _named(response: Any) -> dict[str, Any]:
+    """Parse a response of the form {name: body}, skipping reserved objects."""
+    return {name: body for name, body in response.items() if not (body.get("metadata") or {}).get("_reserved")}
 
 
-def _policies(said: Any) -> dict[str, Any]:
-    """Read lifecycles; each has a version and a list of users besides the policy."""
-    return {name: {"policy": entry["policy"]} for name, entry in said.items()}
+def _policies(response: Any) -> dict[str, Any]:
+    """Parse lifecycle policies, dropping their version and usage information."""
+    return {name: {"policy": entry["policy"]} for name, entry in response.items()}
 
 
-def _repositories(said: Any) -> dict[str, Any]:
-    """Read repositories; each has an identity of its own from its first snapshot on."""
-    return {name: {key: entry[key] for key in ("type", "settings")} for name, entry in said.items()}
+def _repositories(response: Any) -> dict[str, Any]:
+    """Parse repositories, dropping the UUID that each gets with its first snapshot."""
+    return {name: {key: entry[key] for key in ("type", "settings")} for name, entry in response.items()}
 
 
 @dataclass(frozen=True)
 class Kind:
-    """A kind of objects: what one is called, where one is written, where all are read, and how the answer is."""
+    """An object type: its display name, API path, response parser and optional listing path."""
 
     words: str
     place: str
@@ -58,11 +58,11 @@ class Kind:
 
     @property
     def all(self) -> str:
-        """Where all of them are read."""
+        """The endpoint that lists all objects of this kind."""
         return self.listing or self.place
 
 
-#: By the option that declares them, in the order in which they are written: a template names a lifecycle, say.
+#: Keyed by module option, in dependency order: for example, a template refers to a lifecycle policy.
 KINDS: Mapping[str, Kind] = {
     "settings": Kind(
         "cluster setting",
@@ -84,9 +84,9 @@ KINDS: Mapping[str, Kind] = {
     "role_mappings": Kind("role mapping", "/_security/role_mapping", _named),
     "users": Kind("user", "/_security/user", _named),
 }
-#: The setting that says which copies may be made. A restart narrows it to NARROW, and widens it again.
+#: The setting that enables shard allocation, and its temporary value during a restart.
 ALLOCATION, NARROW = "cluster.routing.allocation.enable", "primaries"
-#: The setting that names members which get no copies. A removal adds one, behind a mark: a name that no host has.
+#: The allocation exclusion setting, and the marker (never a host name) that precedes a member under removal.
 EXCLUDED, LEAVES = "cluster.routing.allocation.exclude._name", "holdfast_leaves"
 LEDGER_KEY = ("component_templates", LEDGER)
 #: The section of live objects that holds transient cluster settings. They override persistent ones.
@@ -94,23 +94,23 @@ TRANSIENT = "transient"
 
 
 def ledger_of(owner: str) -> Key:
-    """Return where the ledger of another service lies that declares things of its own; that of the site without one."""
+    """Return the key of another service's ledger, or of the main ledger if there is no owner."""
     return (LEDGER_KEY[0], f"{LEDGER}-{owner}") if owner else LEDGER_KEY
 
 
 def fingerprint(body: Any) -> str:
-    """Return what tells an object from another one at its place."""
+    """Return a hash of an object's body, ignoring generated fields."""
 
-    def steady(value: Any) -> Any:
+    def normalize(value: Any) -> Any:
         if isinstance(value, Mapping):
-            return {name: steady(one) for name, one in value.items() if name not in OWN}
-        return [steady(one) for one in value] if isinstance(value, list) else value
+            return {name: normalize(item) for name, item in value.items() if name not in OWN}
+        return [normalize(item) for item in value] if isinstance(value, list) else value
 
-    return hashlib.sha256(json.dumps(steady(body), sort_keys=True).encode()).hexdigest()[:16]
+    return hashlib.sha256(json.dumps(normalize(body), sort_keys=True).encode()).hexdigest()[:16]
 
 
 def told(key: Key) -> str:
-    """Name an object for people."""
+    """Return the display name of an object."""
     return f"{KINDS[key[0]].words} {key[1]}"
 
 
@@ -119,12 +119,12 @@ def where(key: Key) -> str:
     return KINDS[key[0]].place + path(key[1])
 
 
-def flat_settings(given: Mapping[str, Any]) -> dict[str, Any]:
-    """Return cluster settings by dotted name. They may be nested, or as `GET _cluster/settings` prints them.
+def flat_settings(settings: Mapping[str, Any]) -> dict[str, Any]:
+    """Flatten cluster settings, nested or in the format of `GET _cluster/settings`, to dotted names.
 
-    Raises Failed for transient settings, a setting without a value, and one that is given twice.
+    Raises Failed for transient, null and duplicate settings.
     """
-    found: dict[str, Any] = {}
+    flat: dict[str, Any] = {}
 
     def add(name: str, value: Any) -> None:
         if isinstance(value, Mapping):
@@ -137,39 +137,39 @@ def flat_settings(given: Mapping[str, Any]) -> dict[str, Any]:
             raise Failed(f"{where}: transient settings are not supported; declare it without `transient`")
         if value is None:
             raise Failed(f"{where}: has no value; remove the key to get the default")
-        if name in found:
+        if name in flat:
             raise Failed(f"{where}: is set twice")
-        found[name] = value
+        flat[name] = value
 
-    add("", given)
-    return found
+    add("", settings)
+    return flat
 
 
 def declared(given: Mapping[str, Any]) -> Objects:
-    """Return the objects of the options named in KINDS, which have bodies by name.
+    """Collect the declared objects from the options in KINDS, each of which maps names to bodies.
 
-    Raises Failed with the place of what is wrong.
+    Raises Failed with the location of an invalid value.
     """
-    found: Objects = {}
+    objects: Objects = {}
     for section in KINDS:
         bodies = given.get(section) or {}
         for name, body in (flat_settings(bodies) if section == "settings" else bodies).items():
             if section != "settings" and not isinstance(body, Mapping):
-                raise Failed(f"elasticsearch_{section}.{name}: has to be a mapping, and is {body!r}")
-            found[section, str(name)] = body
-    for section, name in found:
+                raise Failed(f"elasticsearch_{section}.{name}: must be a mapping, but is {body!r}")
+            objects[section, str(name)] = body
+    for section, name in objects:
         if section == LEDGER_KEY[0] and name.startswith(LEDGER):
-            raise Failed(f"elasticsearch_component_templates.{name}: this name is Holdfast's own; choose another one")
-    return found
+            raise Failed(f"elasticsearch_component_templates.{name}: this name is reserved by Holdfast; choose another")
+    return objects
 
 
 def excluding(value: str | None, name: str) -> str:
-    """Return EXCLUDED with a member that leaves."""
+    """Return the allocation exclusion with the member under removal added."""
     return ",".join(filter(None, [not_excluding(value), LEAVES, name]))
 
 
 def not_excluding(value: str | None) -> str | None:
-    """Return EXCLUDED without the member that leaves."""
+    """Return the allocation exclusion without the member under removal."""
     return (value or "").partition(LEAVES)[0].rstrip(",") or None
 
 
@@ -186,31 +186,37 @@ def _meta(live: Objects, place: Key) -> Mapping[str, Any]:
 
 
 def read_ledger(live: Objects, place: Key = LEDGER_KEY) -> dict[Key, Marks]:
-    """Return what was declared last, each with its fingerprints: as declared, and as Elasticsearch has it."""
-    return {(section, name): (ours, theirs) for section, name, ours, theirs in _meta(live, place)["objects"]}
+    """Return the previously declared objects with their declared and stored fingerprints."""
+    return {
+        (section, name): (declared_hash, stored_hash)
+        for section, name, declared_hash, stored_hash in _meta(live, place)["objects"]
+    }
 
 
 def read_seals(live: Objects, place: Key = LEDGER_KEY) -> dict[str, str]:
-    """Return the seals of the passwords that were tried, by user."""
+    """Return the digests of the verified passwords, by user."""
     return dict(_meta(live, place).get("seals", {}))
 
 
 def seal(held: str, password: str) -> str:
-    """Tie a password to the hash that Elasticsearch has of it. Who can't read the hash learns nothing from the seal."""
+    """Bind a password to its stored hash. The digest reveals nothing to anyone who cannot read that hash."""
     return hashlib.sha256(f"{held}\n{password}".encode()).hexdigest()[:32]
 
 
 def ledger_body(ledger: Mapping[Key, Marks], seals: Mapping[str, str] | None = None) -> dict[str, Any]:
     """Return the component template that holds a ledger."""
-    objects = sorted([*key, *marks] for key, marks in ledger.items())
+    objects = sorted([*key, *fingerprints] for key, fingerprints in ledger.items())
     return {"template": {}, "_meta": {"format": 1, "objects": objects, "seals": dict(seals or {})}}
 
 
 @dataclass
 class Plan:
-    """What to write, what to remove, what stays though nobody declares it any more (somebody has changed it since);
-    the ledger as it was, and whether it names what is declared no more; whether a removal of a member was cut off;
-    words for people, and both sides of each. `overrides` are transient settings to clear."""
+    """The changes to apply.
+
+    `overrides`: transient settings to clear. `left`: objects that are no longer declared, but are kept because they
+    were changed manually. `ledger`: the current ledger. `forgets`: it lists objects that are no longer declared.
+    `rejoins`: a member removal was interrupted. `steps`: descriptions of the changes. `before`, `after`: the diff.
+    """
 
     writes: Objects = field(default_factory=dict)
     removes: list[Key] = field(default_factory=list)
@@ -230,40 +236,40 @@ class Plan:
 
 
 def plan(wanted: Objects, live: Objects, place: Key = LEDGER_KEY) -> Plan:
-    """Decide what has to change.
+    """Compute the required changes.
 
-    live: all objects of the kinds that are wanted, or in the ledger, which lies at place.
+    live: all objects of the kinds that are declared or in the ledger.
     """
-    found = Plan(ledger=read_ledger(live, place))
+    changes = Plan(ledger=read_ledger(live, place))
     for key, body in wanted.items():
-        now = live.get(key)
-        if now is not None and found.ledger.get(key) == (fingerprint(body), fingerprint(now)):
+        current = live.get(key)
+        if current is not None and changes.ledger.get(key) == (fingerprint(body), fingerprint(current)):
             continue
-        found.writes[key] = body
-        found.steps.append(f"{'add' if now is None else 'change'} {told(key)}")
-        found.after[told(key)] = body
-        if now is not None:
-            found.before[told(key)] = now
+        changes.writes[key] = body
+        changes.steps.append(f"{'add' if current is None else 'change'} {told(key)}")
+        changes.after[told(key)] = body
+        if current is not None:
+            changes.before[told(key)] = current
     for section, name in wanted:
         if section == "settings" and (TRANSIENT, name) in live:
-            found.overrides.append(name)
-            found.steps.append(f"clear the transient value that overrides cluster setting {name}")
-            found.before[f"transient cluster setting {name}"] = live[TRANSIENT, name]
-    if live.get(("settings", ALLOCATION)) == NARROW:  # whoever narrowed it was killed
-        found.writes["settings", ALLOCATION] = None
-        found.steps.append("let lost copies be made anew, which a restart that was cut off had stopped")
+            changes.overrides.append(name)
+            changes.steps.append(f"clear the transient value that overrides cluster setting {name}")
+            changes.before[f"transient cluster setting {name}"] = live[TRANSIENT, name]
+    if live.get(("settings", ALLOCATION)) == NARROW:  # left by an interrupted restart
+        changes.writes["settings", ALLOCATION] = None
+        changes.steps.append("re-enable replica allocation after an interrupted restart")
     if LEAVES in live.get(("settings", EXCLUDED), ""):
-        found.rejoins = True
-        found.steps.append("let all members have copies again, which a removal that was cut off had stopped")
+        changes.rejoins = True
+        changes.steps.append("clear the allocation exclusion of an interrupted member removal")
     order = list(KINDS)
-    found.forgets = bool(set(found.ledger) - set(wanted))
-    for key in sorted(set(found.ledger) - set(wanted), key=lambda one: (-order.index(one[0]), one)):
+    changes.forgets = bool(set(changes.ledger) - set(wanted))
+    for key in sorted(set(changes.ledger) - set(wanted), key=lambda one: (-order.index(one[0]), one)):
         if key not in live:
             continue
-        if fingerprint(live[key]) != found.ledger[key][1]:
-            found.left.append(key)
+        if fingerprint(live[key]) != changes.ledger[key][1]:
+            changes.left.append(key)
             continue
-        found.removes.append(key)
-        found.steps.append(f"remove {told(key)}")
-        found.before[told(key)] = live[key]
-    return found
+        changes.removes.append(key)
+        changes.steps.append(f"remove {told(key)}")
+        changes.before[told(key)] = live[key]
+    return changes

@@ -26,7 +26,7 @@ from ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch.h
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
 from ansible_collections.holdfast.platform.plugins.module_utils._host.wait import until
 
-#: Seconds in which a shard has to begin its recovery.
+#: Seconds to wait for a shard to start recovering.
 BEGIN = 120
 SHARDS = "/_cat/shards?format=json&h=index,prirep,state"
 #: How many earlier clusters are remembered. A snapshot's metadata is limited to 1,024 bytes.
@@ -35,8 +35,11 @@ _ANCESTORS = 20
 
 @dataclass(frozen=True)
 class Wish:
-    """What to restore: index patterns (none means all that are missing), a prefix for the restored names, and whether
-    to restore the global state: `auto`, `always` or `never`."""
+    """A restore request.
+
+    `names`: index patterns; empty means all missing indices. `prefix`: prepended to the restored names.
+    `global_state`: `auto`, `always` or `never`.
+    """
 
     names: Sequence[str] = ()
     prefix: str = ""
@@ -54,8 +57,11 @@ class Cluster:
 
 @dataclass(frozen=True)
 class Plan:
-    """`names` are restored and `left` exist already, both as the snapshot calls them. `whole`: the global state is
-    restored too. `detach`: the indices lose their lifecycle policy. `notes` are for the operator."""
+    """A restore plan, with index names as in the snapshot.
+
+    `names`: the indices to restore. `left`: those skipped because they exist. `whole`: restore the global state too.
+    `detach`: remove the lifecycle policy from the indices. `notes`: warnings for the operator.
+    """
 
     names: Sequence[str] = ()
     left: Sequence[str] = ()
@@ -70,47 +76,48 @@ def _some(names: Sequence[str]) -> str:
 
 def plan(wish: Wish, snapshot: Snapshot, cluster: Cluster) -> Plan:
     """Decide what to restore. Raises Failed if a requested index exists, or if the snapshot has nothing to restore."""
-    wanted = [
+    selected = [
         name
         for name in snapshot.names
         if name in wish.names or (matches(name, wish.names or ["*"]) and not matches(name, AUTOMATIC))
     ]
-    left = [name for name in wanted if wish.prefix + name in cluster.names]
+    existing = [name for name in selected if wish.prefix + name in cluster.names]
     selective = bool(wish.names or wish.prefix)
-    if left and selective:
+    if existing and selective:
         raise Failed(
-            f"nothing was restored: {_some([wish.prefix + name for name in left])} exists. Delete it first, or restore "
-            "under another name with elasticsearch_restore_prefix"
+            f"nothing was restored: {_some([wish.prefix + name for name in existing])} exists. Delete it first, or "
+            "restore under another name with elasticsearch_restore_prefix"
         )
-    if not wanted and wish.global_state != "always":
+    if not selected and wish.global_state != "always":
         raise Failed(
-            f"nothing was restored: snapshot {snapshot} has no application indices that match. For its users and "
-            "templates alone, add -e elasticsearch_restore_global_state=always"
+            f"nothing was restored: snapshot {snapshot} has no matching application indices. To restore only its "
+            "users and templates, add -e elasticsearch_restore_global_state=always"
         )
-    obstacle = _obstacle(snapshot, cluster)
-    whole = wish.global_state == "always" or (wish.global_state == "auto" and not selective and not obstacle)
+    conflict = _obstacle(snapshot, cluster)
+    global_state = wish.global_state == "always" or (wish.global_state == "auto" and not selective and not conflict)
     notes = []
-    if whole:
+    if global_state:
         notes.append(
-            "API keys are now those of the snapshot: run the site to renew the keys and users of other services"
+            "API keys were restored from the snapshot: run `holdfast deploy` to renew the keys and users of other "
+            "services"
         )
     elif wish.global_state == "auto" and not selective:
         notes.append(
-            f"users, roles, API keys, templates, policies and settings were not restored, because {obstacle}. To "
+            f"users, roles, API keys, templates, policies and settings were not restored, because {conflict}. To "
             "restore them too, add -e elasticsearch_restore_global_state=always"
         )
-    if left and snapshot.cluster != cluster.uuid:
-        notes.append(f"not restored, because the cluster has indices of the same names: {_some(left)}")
+    if existing and snapshot.cluster != cluster.uuid:
+        notes.append(f"not restored, because the cluster has indices with the same names: {_some(existing)}")
     if selective:
         notes.append(
-            "the restored indices have no lifecycle policy, which could delete them at once for their age. To resume "
-            "rollover and deletion, set index.lifecycle.name again"
+            "the restored indices have no lifecycle policy, because it could delete them immediately due to their "
+            "age. To resume rollover and deletion, set index.lifecycle.name again"
         )
-    return Plan([name for name in wanted if name not in left], left, whole, selective, notes)
+    return Plan([name for name in selected if name not in existing], existing, global_state, selective, notes)
 
 
 def _obstacle(snapshot: Snapshot, cluster: Cluster) -> str:
-    """Explain why restoring the global state could undo something live; empty for a new, unused cluster."""
+    """Return why restoring the global state could overwrite live state; empty for a new, unused cluster."""
     if snapshot.cluster == cluster.uuid:
         return "this cluster has its own, newer ones"
     if data := sorted(filter(is_data, cluster.names)):
@@ -121,68 +128,68 @@ def _obstacle(snapshot: Snapshot, cluster: Cluster) -> str:
 def inspect(client: Client) -> Cluster:
     """Query the running cluster."""
     indices = read(client, "/_cat/indices?format=json&h=index&expand_wildcards=all")
-    names = {owner(str(one["index"])) for one in indices}
+    names = {owner(str(row["index"])) for row in indices}
     return Cluster(snapshots.identity(client), names, accounts.has_api_keys(client))
 
 
 def missing(shards: Sequence[Mapping[str, Any]], names: Sequence[str]) -> tuple[list[str], bool]:
-    """Name the indices and data streams that are not available yet, and tell whether any primary shard is recovering.
+    """Return the indices and data streams that are not available yet, and whether any primary shard is recovering.
 
-    shards: as `_cat/shards` lists them. names: as they are called in the cluster.
+    shards: rows of `_cat/shards`. names: the names in the cluster, including any prefix.
     """
-    rows = [(owner(str(one["index"])), str(one["state"])) for one in shards if one["prirep"] == "p"]
-    late = {name for name, state in rows if state not in ("STARTED", "RELOCATING")}
+    rows = [(owner(str(row["index"])), str(row["state"])) for row in shards if row["prirep"] == "p"]
+    inactive = {name for name, state in rows if state not in ("STARTED", "RELOCATING")}
     known = {name for name, _ in rows}
-    waiting = sorted(name for name in names if name in late or name not in known)
+    waiting = sorted(name for name in names if name in inactive or name not in known)
     return waiting, any(state == "INITIALIZING" for _, state in rows)
 
 
 def _unavailable(client: Client, names: Sequence[str], seconds: float) -> list[str]:
-    """Wait for indices. Returns those that are still unavailable after no shard has recovered for some seconds."""
+    """Wait for indices, and return those still unavailable once no shard has been recovering for `seconds`."""
     since = time.monotonic()
     while True:
-        left, moving = missing(read(client, SHARDS), names)
-        if moving:
+        pending, recovering = missing(read(client, SHARDS), names)
+        if recovering:
             since = time.monotonic()
-        if not left or time.monotonic() > since + seconds:
-            return left
+        if not pending or time.monotonic() > since + seconds:
+            return pending
         time.sleep(1)
 
 
-def _start(client: Client, copy: Copy, found: Plan, prefix: str) -> None:
+def _start(client: Client, copy: Copy, planned: Plan, prefix: str) -> None:
     body: dict[str, Any] = {
-        "indices": list(found.names) or ["-*"],
-        "include_global_state": found.whole,
+        "indices": list(planned.names) or ["-*"],
+        "include_global_state": planned.whole,
         "include_aliases": not prefix,
-        # Without global state Elasticsearch's own indices stay as they are.
-        **({} if found.whole else {"feature_states": ["none"]}),
-        **({"ignore_index_settings": ["index.lifecycle.name"]} if found.detach else {}),
+        # Without the global state, system indices are left unchanged.
+        **({} if planned.whole else {"feature_states": ["none"]}),
+        **({"ignore_index_settings": ["index.lifecycle.name"]} if planned.detach else {}),
         **({"rename_pattern": "^(.+)$", "rename_replacement": f"{prefix}$1"} if prefix else {}),
     }
     try:
         write(client, f"{path('_snapshot', copy.repository, copy.id)}/_restore", "POST", body)
     except Unsure as error:
-        # The restore has begun if its indices appear, which the caller waits for.
-        if not found.names:
+        # The restore has started if its indices appear, which the caller waits for.
+        if not planned.names:
             raise Failed(f"it is unknown whether the global state was restored: {error}") from error
 
 
 def _await(client: Client, names: Sequence[str]) -> None:
-    if left := _unavailable(client, names, BEGIN):
+    if pending := _unavailable(client, names, BEGIN):
         raise Failed(
-            f"{len(left)} of {len(names)} indices were not restored: {_some(left)}. GET _cluster/allocation/explain "
-            "gives the reason. Delete them before you restore again"
+            f"{len(pending)} of {len(names)} indices were not restored: {_some(pending)}. GET "
+            "_cluster/allocation/explain gives the reason. Delete them before you restore again"
         )
 
 
 def restore(client: Client, snapshot: Snapshot, found: Plan, prefix: str = "") -> int:
-    """Carry out a plan, and wait until all of it is available. Returns the number of documents. Raises Failed."""
+    """Run a restore plan, wait until the indices are available, and return the document count. Raises Failed."""
     names = [prefix + name for name in found.names]
     saved = accounts.save(client) if found.whole else None
     if names or found.whole:
         _start(client, snapshot.copy, found, prefix)
     if saved is not None:
-        # The indices and the new security index appear in one step. Applications may log in long before all is back.
+        # The indices and the new security index appear together. Applications may log in long before recovery ends.
         _await_listed(client, names)
         _await(client, snapshot.system)
         accounts.reapply(client, saved)
@@ -199,13 +206,13 @@ def restore(client: Client, snapshot: Snapshot, found: Plan, prefix: str = "") -
 
 
 def _await_listed(client: Client, names: Sequence[str]) -> None:
-    """Wait until the restore has begun, in case the answer to its request was lost. Raises Failed."""
+    """Wait until the restore has started, in case the response to the request was lost. Raises Failed."""
 
-    def look() -> str:
+    def poll() -> str:
         listed = {owner(row["index"]) for row in read(client, SHARDS)}
-        return "the restore has not begun" if names and listed.isdisjoint(names) else ""
+        return "the restore has not started" if names and listed.isdisjoint(names) else ""
 
-    if reason := until(look, BEGIN, 1):
+    if reason := until(poll, BEGIN, 1):
         raise Failed(f"{reason} after {BEGIN} s: run it again")
 
 
@@ -216,19 +223,19 @@ def supersede(client: Client, snapshot: Snapshot) -> None:
 
 
 def documents(client: Client, index: str) -> set[str]:
-    """Name the documents of a small index."""
+    """Return the document IDs of a small index."""
     return {str(hit["_id"]) for hit in read(client, f"{path(index)}/_search?size=1000")["hits"]["hits"]}
 
 
 def prove(client: Client, copy: Copy, expected: set[str]) -> None:
-    """Read the index in which Holdfast tries itself back from a copy. Raises Failed when documents are missing."""
-    trial = TRIAL + INDEX
-    gone = f"{path(trial)}?ignore_unavailable=true"
-    write(client, gone, "DELETE")
+    """Test-restore the health check index from a snapshot. Raises Failed if documents are missing."""
+    test_index = TRIAL + INDEX
+    delete_path = f"{path(test_index)}?ignore_unavailable=true"
+    write(client, delete_path, "DELETE")
     try:
         _start(client, copy, Plan([INDEX]), TRIAL)
-        _await(client, [trial])
-        if lost := expected - documents(client, trial):
-            raise Failed(f"copy {copy} can be read, and lacks {len(lost)} of {len(expected)} documents")
+        _await(client, [test_index])
+        if lost := expected - documents(client, test_index):
+            raise Failed(f"snapshot {copy} is readable but is missing {len(lost)} of {len(expected)} documents")
     finally:
-        write(client, gone, "DELETE")
+        write(client, delete_path, "DELETE")

@@ -1,11 +1,11 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Copies of an Elasticsearch cluster: its own snapshots, in repositories that all members reach.
+"""Back up an Elasticsearch cluster with snapshots, in repositories that all members can reach.
 
-The role lays this file down on the members, with those that it imports, and a timer starts it there: the master makes
-the copies, the others leave it to it. A copy says in its `metadata` which cluster it is of. What others have made, and
-what is left of an older cluster in the same repository, is never removed.
+The role installs this file and its imports on the members, where a timer runs it. Only the master takes snapshots. A
+snapshot's `metadata` records its cluster. Snapshots taken by other tools, and those of a previous cluster in the same
+repository, are never deleted.
 """
 
 from __future__ import annotations
@@ -25,13 +25,13 @@ from ansible_collections.holdfast.platform.plugins.module_utils._copies.restic i
 from ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch.client import Client, read, write
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
 
-#: What a copy says of itself is below this name in its metadata.
+#: The key of Holdfast's section in a snapshot's metadata.
 MARK = "holdfast"
-#: How often a copy is asked for whose answer is lost.
+#: Maximum number of snapshot requests if the response is lost.
 _TRIES = 5
 #: Seconds to wait for the primary shards of a member that restarts.
 RESTART = 300
-#: Of each period the newest copy is kept, and this tells periods apart.
+#: The time format that identifies each retention period. The latest snapshot of a period is kept.
 PERIODS = {
     "last": "%Y%m%d%H%M%S",
     "hourly": "%Y%m%d%H",
@@ -46,8 +46,11 @@ REPLACES = "cluster.metadata.holdfast_replaces"
 
 @dataclass(frozen=True)
 class Settings:
-    """Where the copies of a cluster go: the names of repositories, the seconds between two copies, and how many are
-    kept of each period. `exclude` has the patterns of indices that are left out."""
+    """Backup settings.
+
+    `repositories`: repository names. `every`: the interval in seconds. `keep`: the retention count per period.
+    `exclude`: patterns of indices to exclude.
+    """
 
     repositories: Sequence[str]
     every: int = 3600
@@ -56,13 +59,13 @@ class Settings:
 
     @property
     def shared(self) -> restic.Settings:
-        """The same for what all services share: judging copies, telling Prometheus, one round at a time."""
+        """The settings for the shared backup code, which checks backup age, writes metrics and takes the lock."""
         names = {name: name for name in self.repositories}
         return restic.Settings("elasticsearch", "", (), names, "", "", self.every, self.keep)
 
 
 def identity(client: Client) -> str:
-    """Tell this cluster from any other."""
+    """Return the cluster UUID."""
     return str(read(client, "/_cluster/state/version")["cluster_uuid"])
 
 
@@ -72,53 +75,57 @@ def replaced(client: Client) -> list[str]:
 
 
 def listed(client: Client, repository: str) -> list[dict[str, Any]]:
-    """Return all snapshots of a repository that Holdfast has made, as Elasticsearch describes them."""
-    said = read(client, f"{path('_snapshot', repository)}/*")["snapshots"]
-    return [one for one in said if MARK in (one.get("metadata") or {})]
+    """Return all of Holdfast's snapshots in a repository, as Elasticsearch describes them."""
+    entries = read(client, f"{path('_snapshot', repository)}/*")["snapshots"]
+    return [entry for entry in entries if MARK in (entry.get("metadata") or {})]
 
 
-def copies(repository: str, found: Sequence[Mapping[str, Any]]) -> list[Copy]:
-    """Return those that are whole. found: as `listed` returns them."""
+def copies(repository: str, entries: Sequence[Mapping[str, Any]]) -> list[Copy]:
+    """Return the successful snapshots among the results of `list_snapshots`."""
     return [
-        Copy(repository, str(one["snapshot"]), one["start_time_in_millis"] / 1000)
-        for one in found
-        if one["state"] == "SUCCESS"
+        Copy(repository, str(entry["snapshot"]), entry["start_time_in_millis"] / 1000)
+        for entry in entries
+        if entry["state"] == "SUCCESS"
     ]
 
 
 def all_copies(client: Client, settings: Settings, cluster: str = "") -> dict[str, list[Copy] | str]:
-    """Return the copies in each repository, those of one cluster or all, or why it can't be read."""
-    found: dict[str, list[Copy] | str] = {}
+    """Return each repository's snapshots, optionally of one cluster only, or the error from reading it."""
+    result: dict[str, list[Copy] | str] = {}
     for name in settings.repositories:
         try:
-            kept = listed(client, name)
-            found[name] = copies(name, [one for one in kept if cluster in ("", one["metadata"][MARK]["cluster"])])
+            entries = listed(client, name)
+            result[name] = copies(
+                name, [entry for entry in entries if cluster in ("", entry["metadata"][MARK]["cluster"])]
+            )
         except Failed as error:
-            found[name] = str(error)
-    return found
+            result[name] = str(error)
+    return result
 
 
 def surplus(
-    found: Sequence[Mapping[str, Any]], cluster: str, keep: Mapping[str, Any], repository: str, now: float
+    entries: Sequence[Mapping[str, Any]], cluster: str, keep: Mapping[str, Any], repository: str, now: float
 ) -> list[str]:
-    """Name the copies of this cluster that nobody wants any more: no period keeps them, or they failed.
+    """Return the names of this cluster's failed and expired snapshots.
 
-    Those that somebody asked for count days. found: as `listed` returns them. The newest scheduled snapshot always
-    stays, and all of them do when no period has a count. Raises Failed for an unknown period.
+    entries: the results of `list_snapshots`. On-demand snapshots are kept for a fixed number of days. The latest
+    scheduled snapshot is always kept, and all are kept if no period has a count. Raises Failed for an unknown period.
     """
     if unknown := sorted(set(keep) - set(PERIODS)):
         raise Failed(f"elasticsearch_backup_keep.{unknown[0]}: unknown period; use {', '.join(PERIODS)}")
     counts = {period: -1 if count == "unlimited" else int(count) for period, count in keep.items()}
-    own = [one for one in found if one["metadata"][MARK]["cluster"] == cluster and one["state"] != "IN_PROGRESS"]
-    whole = {copy.id: copy for copy in copies(repository, own)}
-    demanded = {one["snapshot"] for one in own if one["metadata"][MARK]["demanded"]}
-    kept = {name for name in demanded & set(whole) if now - whole[name].time < restic.DEMANDED_DAYS * 86400}
-    timed = sorted((copy for name, copy in whole.items() if name not in demanded), key=lambda copy: copy.time)
-    kept |= {copy.id for copy in (timed[-1:] if any(counts.values()) else timed)}
+    own = [
+        entry for entry in entries if entry["metadata"][MARK]["cluster"] == cluster and entry["state"] != "IN_PROGRESS"
+    ]
+    successful = {copy.id: copy for copy in copies(repository, own)}
+    on_demand = {entry["snapshot"] for entry in own if entry["metadata"][MARK]["demanded"]}
+    kept = {name for name in on_demand & set(successful) if now - successful[name].time < restic.DEMANDED_DAYS * 86400}
+    scheduled = sorted((copy for name, copy in successful.items() if name not in on_demand), key=lambda copy: copy.time)
+    kept |= {copy.id for copy in (scheduled[-1:] if any(counts.values()) else scheduled)}
     for period, count in counts.items():
-        newest = {time.strftime(PERIODS[period], time.gmtime(copy.time)): copy.id for copy in timed}
+        newest = {time.strftime(PERIODS[period], time.gmtime(copy.time)): copy.id for copy in scheduled}
         kept |= set(list(newest.values())[::-1][: None if count < 0 else count])
-    return sorted({str(one["snapshot"]) for one in own} - kept) if kept else []
+    return sorted({str(entry["snapshot"]) for entry in own} - kept) if kept else []
 
 
 def _status(client: Client) -> str:
@@ -136,9 +143,9 @@ def make(client: Client, repository: str, cluster: str, exclude: Sequence[str] =
     except Failed:
         if _status(client) == "green":
             raise
-        end = time.monotonic() + RESTART
+        deadline = time.monotonic() + RESTART
         while _status(client) == "red":
-            if time.monotonic() > end:
+            if time.monotonic() > deadline:
                 raise
             time.sleep(1)
     return _attempt(client, repository, cluster, exclude, demanded=demanded)
@@ -146,45 +153,44 @@ def make(client: Client, repository: str, cluster: str, exclude: Sequence[str] =
 
 def _attempt(client: Client, repository: str, cluster: str, exclude: Sequence[str], *, demanded: bool) -> str:
     name = time.strftime("%Y%m%d%H%M%S", time.gmtime()) + secrets.token_hex(2)
-    where = path("_snapshot", repository, name)
+    endpoint = path("_snapshot", repository, name)
     body: dict[str, Any] = {
         "metadata": {MARK: {"cluster": cluster, "demanded": demanded, "replaces": replaced(client)}}
     }
     if exclude:
         body["indices"] = ["*", *(f"-{pattern}" for pattern in exclude)]
     for _ in range(_TRIES):
-        refusal = Failed(f"somebody has removed copy {name} while it was made")
+        failure = Failed(f"snapshot {name} was deleted while it was in progress")
         try:
-            write(client, where, "PUT", body)
+            write(client, endpoint, "PUT", body)
         except Failed as error:
-            refusal = error
-        # Whatever came of the answer, its name tells whether it has begun.
-        if found := read(client, f"{where}?ignore_unavailable=true")["snapshots"]:
+            failure = error
+        # Whatever the response was, look the snapshot up by name to see whether it has started.
+        if entries := read(client, f"{endpoint}?ignore_unavailable=true")["snapshots"]:
             break
-        if not isinstance(refusal, Unsure):
-            raise refusal
-    while found and found[0]["state"] == "IN_PROGRESS":
+        if not isinstance(failure, Unsure):
+            raise failure
+    while entries and entries[0]["state"] == "IN_PROGRESS":
         time.sleep(1)
-        found = read(client, f"{where}?ignore_unavailable=true")["snapshots"]
-    if not found:
-        raise refusal
-    if found[0]["state"] != "SUCCESS":
-        reasons = {str(one.get("reason")) for one in found[0].get("failures", ())}
-        raise Failed(f"copy {name} is not whole: {'; '.join(sorted(reasons))[:500] or found[0]['state']}")
+        entries = read(client, f"{endpoint}?ignore_unavailable=true")["snapshots"]
+    if not entries:
+        raise failure
+    if entries[0]["state"] != "SUCCESS":
+        reasons = {str(entry.get("reason")) for entry in entries[0].get("failures", ())}
+        raise Failed(f"snapshot {name} is incomplete: {'; '.join(sorted(reasons))[:500] or entries[0]['state']}")
     return name
 
 
 def size(client: Client, repository: str, name: str) -> int:
-    """Return the bytes that a copy refers to, most of which it shares with others."""
-    said = read(client, f"{path('_snapshot', repository, name)}/_status")
-    return int(said["snapshots"][0]["stats"]["total"]["size_in_bytes"])
+    """Return the total size of a snapshot in bytes, most of which is shared with other snapshots."""
+    status = read(client, f"{path('_snapshot', repository, name)}/_status")
+    return int(status["snapshots"][0]["stats"]["total"]["size_in_bytes"])
 
 
 def backup(client: Client, settings: Settings, *, demanded: bool) -> dict[str, dict[str, Any]]:
-    """One round: a copy into every repository, and what is not kept any more goes. One that fails keeps no other one
-    from its copy.
+    """Take a snapshot in every repository and apply retention. A failure in one does not affect the others.
 
-    Returns for each repository `id`, `time`, `seconds`, `bytes` and `error`, and leaves the same for Prometheus.
+    Returns `id`, `time`, `seconds`, `bytes` and `error` for each repository, and writes them as Prometheus metrics.
     """
     outcome: dict[str, dict[str, Any]] = {}
     with restic.alone(settings.shared):
@@ -204,21 +210,23 @@ def backup(client: Client, settings: Settings, *, demanded: bool) -> dict[str, d
 
 
 def main() -> int:
-    """What the timer starts, with the name of a JSON file: this member's `name`, `access` as Client takes it, and the
-    fields of Settings. Its exit status is not 0 when a repository has no new copy."""
-    given = json.loads(Path(sys.argv[1]).read_text(encoding="utf-8"))
-    name, client = given.pop("name"), Client(**given.pop("access"))
+    """Run a scheduled backup, and exit with a nonzero status if a repository got no new snapshot.
+
+    The argument is a JSON file with this member's `name`, the Client arguments in `access`, and the fields of Settings.
+    """
+    config = json.loads(Path(sys.argv[1]).read_text(encoding="utf-8"))
+    name, client = config.pop("name"), Client(**config.pop("access"))
     try:
         if read(client, "/_cat/master?format=json")[0]["node"] != name:
-            print("the master makes the copy")
+            print("skipped: only the master takes snapshots")
             return 0
-        done = backup(client, Settings(**given), demanded=False)
+        results = backup(client, Settings(**config), demanded=False)
     except (Failed, restic.BackupError) as error:
-        print(f"no backup: {error}", file=sys.stderr)
+        print(f"backup failed: {error}", file=sys.stderr)
         return 1
-    for repository, result in done.items():
-        print(f"{repository}: {result['error'] or 'copy ' + result['id']} ({result['seconds']} s)")
-    return 1 if any(result["error"] for result in done.values()) else 0
+    for repository, result in results.items():
+        print(f"{repository}: {result['error'] or 'snapshot ' + result['id']} ({result['seconds']} s)")
+    return 1 if any(result["error"] for result in results.values()) else 0
 
 
 if __name__ == "__main__":

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Reading what an Elasticsearch cluster keeps about itself, and bringing it to what is declared."""
+"""Read the settings and objects of an Elasticsearch cluster, and reconcile them with the declared state."""
 
 from __future__ import annotations
 
@@ -30,9 +30,9 @@ from ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch.p
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
 from ansible_collections.holdfast.platform.plugins.module_utils._host.wait import REAL, Clock
 
-#: Requests side by side.
+#: Maximum number of concurrent requests.
 _AT_ONCE = 8
-#: What a search gives at most.
+#: Maximum number of results of a search.
 USERS = 10_000
 
 
@@ -42,69 +42,71 @@ def _all(act: Callable[[Any], Any], items: Iterable[Any]) -> list[Any]:
 
 
 def _section(client: Client, member: str, section: str) -> Objects:
-    """Read all objects of a kind. Raises Failed when this Elasticsearch does not have the kind."""
+    """Read all objects of a kind. Raises Failed if this distribution does not support the kind."""
     kind = KINDS[section]
     try:
-        said = client.ask(member, kind.all, seconds=ALL)
-    except Refused as refusal:
-        if refusal.status == HTTPStatus.NOT_FOUND:
+        response = client.ask(member, kind.all, seconds=ALL)
+    except Refused as error:
+        if error.status == HTTPStatus.NOT_FOUND:
             return {}
-        if refusal.status in (HTTPStatus.BAD_REQUEST, HTTPStatus.METHOD_NOT_ALLOWED):
+        if error.status in (HTTPStatus.BAD_REQUEST, HTTPStatus.METHOD_NOT_ALLOWED):
             raise Failed(
-                f"elasticsearch_{section}: this Elasticsearch has no {kind.words}s, so that none can be declared "
-                f"({refusal}). The vendor's full distribution has them"
-            ) from refusal
+                f"elasticsearch_{section}: this Elasticsearch distribution does not support {kind.words}s, so none "
+                f"can be declared ({error}). The vendor's full distribution supports them"
+            ) from error
         raise
-    found = {(section, name): body for name, body in kind.read(said).items()}
+    objects = {(section, name): body for name, body in kind.read(response).items()}
     if section == "settings":
-        found.update({(rules.TRANSIENT, name): value for name, value in said[rules.TRANSIENT].items()})
-    return found
+        objects.update({(rules.TRANSIENT, name): value for name, value in response[rules.TRANSIENT].items()})
+    return objects
 
 
 def read(client: Client, member: str, wanted: Objects, place: Key = LEDGER_KEY) -> Objects:
-    """Read all objects of the kinds that are wanted, or were declared before; and all settings."""
+    """Read all settings, and all objects of the kinds that are or were declared."""
     live = _section(client, member, LEDGER_KEY[0])
-    known = {"settings", *(section for section, _ in (*wanted, *rules.read_ledger(live, place)))} - {LEDGER_KEY[0]}
-    for found in _all(lambda section: _section(client, member, section), sorted(known)):
-        live.update(found)
+    sections = {"settings", *(section for section, _ in (*wanted, *rules.read_ledger(live, place)))} - {LEDGER_KEY[0]}
+    for objects in _all(lambda section: _section(client, member, section), sorted(sections)):
+        live.update(objects)
     return live
 
 
 def strangers(client: Client, member: str, passwords: Mapping[str, str]) -> list[str]:
-    """Name the users who can't log in with their passwords."""
+    """Return the users whose declared password is rejected."""
     url = client.members[member]
-    known = _all(lambda name: admits(url, client.ca, name, passwords[name]), passwords)
-    return [name for name, right in zip(passwords, known) if not right]
+    results = _all(lambda name: admits(url, client.ca, name, passwords[name]), passwords)
+    return [name for name, accepted in zip(passwords, results) if not accepted]
 
 
 def seals(client: Client, member: str, passwords: Mapping[str, str]) -> dict[str, str]:
-    """Return by user what ties a password to the hash that Elasticsearch has of it.
+    """Return, by user, a digest that binds the password to its stored hash.
 
-    A login costs a member a tenth of a second of its processor, on purpose. So a password that was tried once is known
-    by its seal, until one of the two has changed. Users are left out whose hash can't be read.
+    By design, a login costs a member 0.1 s of CPU time. A verified password is therefore recognized by its digest until
+    the password or the hash changes. Users whose hash cannot be read are omitted.
     """
     query = {"size": USERS, "_source": ["username", "password"], "query": {"term": {"type": "user"}}}
     try:
-        said = client.ask(member, "/.security/_search", method="POST", body=query, seconds=ALL)
+        response = client.ask(member, "/.security/_search", method="POST", body=query, seconds=ALL)
     except Refused:
         return {}
-    held = {hit["_source"]["username"]: hit["_source"]["password"] for hit in said["hits"]["hits"]}
-    return {name: rules.seal(held[name], passwords[name]) for name in passwords if name in held}
+    hashes = {hit["_source"]["username"]: hit["_source"]["password"] for hit in response["hits"]["hits"]}
+    return {name: rules.seal(hashes[name], passwords[name]) for name in passwords if name in hashes}
 
 
 def revoke_keys(client: Client, member: str, user: str) -> None:
     """Invalidate all API keys of a user."""
     try:
         client.ask(member, keys.PLACE, method="DELETE", body={"username": user}, seconds=ALL)
-    except Refused as refusal:
-        if refusal.status not in (HTTPStatus.BAD_REQUEST, HTTPStatus.NOT_FOUND):  # there are none
+    except Refused as error:
+        if error.status not in (HTTPStatus.BAD_REQUEST, HTTPStatus.NOT_FOUND):  # there are none
             raise
 
 
 @contextmanager
 def _without_heirs(client: Client, member: str, user: str) -> Iterator[None]:
-    """Take back the API keys of a user who goes, if any does: they would go on. Before it, for a run may die after it;
-    and once more, for somebody may have made one meanwhile."""
+    """Invalidate the API keys of a user, if given, around its removal, because they would otherwise stay valid.
+
+    Do it before, in case the run is interrupted, and again after, in case a key was created in between.
+    """
     if user:
         revoke_keys(client, member, user)
     yield
@@ -112,10 +114,10 @@ def _without_heirs(client: Client, member: str, user: str) -> Iterator[None]:
         revoke_keys(client, member, user)
 
 
-def _overlapping(refusal: Refused) -> set[str]:
-    """Name the index templates that a refused one overlaps at the same priority; empty for any other refusal."""
-    found = re.search(r"existing templates \[(.*?)\] with patterns .* same priority", str(refusal))
-    return set(found[1].split(",")) if found else set()
+def _overlapping(error: Refused) -> set[str]:
+    """Return the index templates that a rejected one overlaps at the same priority; empty for any other error."""
+    match = re.search(r"existing templates \[(.*?)\] with patterns .* same priority", str(error))
+    return set(match[1].split(",")) if match else set()
 
 
 def _put_templates(client: Client, member: str, found: rules.Plan) -> list[Key]:
@@ -129,10 +131,10 @@ def _put_templates(client: Client, member: str, found: rules.Plan) -> list[Key]:
     def put(key: Key, **changes: int) -> set[str]:
         try:
             client.ask(member, rules.where(key), method="PUT", body={**found.writes[key], **changes}, seconds=ALL)
-        except Refused as refusal:
-            if (others := _overlapping(refusal)) and not changes:
+        except Refused as error:
+            if (others := _overlapping(error)) and not changes:
                 return others
-            raise Refused(f"{rules.told(key)}: {refusal}", refusal.status) from refusal
+            raise Refused(f"{rules.told(key)}: {error}", error.status) from error
         return set()
 
     templates = [key for key in found.writes if key[0] == "index_templates"]
@@ -153,56 +155,56 @@ def _put_templates(client: Client, member: str, found: rules.Plan) -> list[Key]:
     return provisional
 
 
-def _write(client: Client, member: str, found: rules.Plan, passwords: Mapping[str, str], live: Objects) -> None:
-    """Write and remove what the plan says. Each of it may be done again."""
+def _write(client: Client, member: str, planned: rules.Plan, passwords: Mapping[str, str], live: Objects) -> None:
+    """Apply the plan's writes and removals, all of which are idempotent."""
 
     def put(key: Key) -> None:
-        body = found.writes[key]
-        goes = key[0] == "users" and not body["enabled"] and live.get(key, {}).get("enabled")
-        if key[0] == "users" and key not in live:  # nobody knows the password of one who is not to log in
+        body = planned.writes[key]
+        disabling = key[0] == "users" and not body["enabled"] and live.get(key, {}).get("enabled")
+        if key[0] == "users" and key not in live:  # a disabled user gets a random password
             body = {**body, "password": passwords.get(key[1]) or secrets.token_urlsafe(32)}
         try:
-            with _without_heirs(client, member, key[1] if goes else ""):
+            with _without_heirs(client, member, key[1] if disabling else ""):
                 client.ask(member, rules.where(key), method="PUT", body=body, seconds=ALL)
-        except Refused as refusal:
-            raise Refused(f"{rules.told(key)}: {refusal}", refusal.status) from refusal
+        except Refused as error:
+            raise Refused(f"{rules.told(key)}: {error}", error.status) from error
 
     def delete(key: Key) -> None:
         try:
             with _without_heirs(client, member, key[1] if key[0] == "users" else ""):
                 client.ask(member, rules.where(key), method="DELETE", seconds=ALL)
-        except Refused as refusal:
-            if refusal.status != HTTPStatus.NOT_FOUND:
-                raise Refused(f"cannot remove {rules.told(key)}: {refusal}", refusal.status) from refusal
+        except Refused as error:
+            if error.status != HTTPStatus.NOT_FOUND:
+                raise Refused(f"cannot remove {rules.told(key)}: {error}", error.status) from error
 
-    if found.rejoins:
+    if planned.rejoins:
         leaving.stay(client)
-    settings = {name: body for (section, name), body in found.writes.items() if section == "settings"}
-    settings.update({name: None for section, name in found.removes if section == "settings"})
-    if settings or found.overrides:
-        body = {"persistent": settings, rules.TRANSIENT: dict.fromkeys(found.overrides)}
+    settings = {name: body for (section, name), body in planned.writes.items() if section == "settings"}
+    settings.update({name: None for section, name in planned.removes if section == "settings"})
+    if settings or planned.overrides:
+        body = {"persistent": settings, rules.TRANSIENT: dict.fromkeys(planned.overrides)}
         client.ask(member, KINDS["settings"].place, method="PUT", body=body, seconds=ALL)
     provisional: list[Key] = []
     for section in list(KINDS)[1:]:
         if section == "index_templates":
-            provisional = _put_templates(client, member, found)
+            provisional = _put_templates(client, member, planned)
         else:
-            _all(put, [key for key in found.writes if key[0] == section])
+            _all(put, [key for key in planned.writes if key[0] == section])
     for section in reversed(list(KINDS)[1:]):
-        _all(delete, [key for key in found.removes if key[0] == section])
+        _all(delete, [key for key in planned.removes if key[0] == section])
     _all(put, provisional)
 
 
 def _remember(client: Client, member: str, wanted: Objects, passwords: Mapping[str, str], place: Key) -> None:
-    """Write down what is declared, and what Elasticsearch made of it. Raises Failed for what it has not kept."""
+    """Record the declared and stored objects in the ledger. Raises Failed if an object was not stored."""
     live = read(client, member, wanted, place)
-    lost = [rules.told(key) for key in wanted if key not in live]
-    if lost:
-        raise Failed(f"Elasticsearch was told, and does not have it: {', '.join(lost)}")
+    missing = [rules.told(key) for key in wanted if key not in live]
+    if missing:
+        raise Failed(f"Elasticsearch accepted these objects but did not store them: {', '.join(missing)}")
     ledger = {key: (rules.fingerprint(body), rules.fingerprint(live[key])) for key, body in wanted.items()}
-    sealed = seals(client, member, passwords) if passwords else {}
-    if (ledger, sealed) != (rules.read_ledger(live, place), rules.read_seals(live, place)):
-        body = rules.ledger_body(ledger, sealed)
+    digests = seals(client, member, passwords) if passwords else {}
+    if (ledger, digests) != (rules.read_ledger(live, place), rules.read_seals(live, place)):
+        body = rules.ledger_body(ledger, digests)
         client.ask(member, rules.where(place), method="PUT", body=body, seconds=ALL)
 
 
@@ -217,30 +219,35 @@ def reconcile(
     seconds: float = ALL,
     clock: Clock = REAL,
 ) -> tuple[rules.Plan, Sequence[str]]:
-    """Bring the cluster to what is wanted; return what was done, and whose passwords were set. Raises Failed.
+    """Apply the desired state, and return the plan and the users whose password was set. Raises Failed.
 
-    passwords: of wanted users who may log in. owner: the service that declares it, if that is not Elasticsearch itself.
-    seconds: for which it is tried again when an answer is lost, or when the cluster has just begun and can't give one.
+    passwords: of the enabled users. owner: the service that declares the objects, if not Elasticsearch itself.
+    seconds: how long to retry if a response is lost, or if a new cluster is not available yet.
     """
-    end, first, place = clock.now() + seconds, None, rules.ledger_of(owner)
+    deadline, first, ledger_key = clock.now() + seconds, None, rules.ledger_of(owner)
     while True:
         try:
-            live = read(client, member, wanted, place)
-            now = rules.plan(wanted, live, place)
-            known = {name: passwords[name] for name in passwords if ("users", name) in live}
-            sealed, tried = (seals(client, member, known) if known else {}), rules.read_seals(live, place)
-            untried = {name: known[name] for name in known if name not in sealed or sealed[name] != tried.get(name)}
-            wrong = strangers(client, member, untried)
-            first = first or (now, wrong)
-            if not check and (now.due or wrong or set(untried) & set(sealed)):
-                _write(client, member, now, passwords, live)
-                for name in wrong:
-                    where = f"{rules.where(('users', name))}/_password"
-                    client.ask(member, where, method="PUT", body={"password": passwords[name]}, seconds=ALL)
-                _remember(client, member, wanted, passwords, place)
+            live = read(client, member, wanted, ledger_key)
+            planned = rules.plan(wanted, live, ledger_key)
+            existing = {name: passwords[name] for name in passwords if ("users", name) in live}
+            digests, verified = (
+                (seals(client, member, existing) if existing else {}),
+                rules.read_seals(live, ledger_key),
+            )
+            unverified = {
+                name: existing[name] for name in existing if name not in digests or digests[name] != verified.get(name)
+            }
+            outdated = strangers(client, member, unverified)
+            first = first or (planned, outdated)
+            if not check and (planned.due or outdated or set(unverified) & set(digests)):
+                _write(client, member, planned, passwords, live)
+                for name in outdated:
+                    endpoint = f"{rules.where(('users', name))}/_password"
+                    client.ask(member, endpoint, method="PUT", body={"password": passwords[name]}, seconds=ALL)
+                _remember(client, member, wanted, passwords, ledger_key)
         except (Refused, Unsure) as error:
-            passing = not isinstance(error, Refused) or error.status == HTTPStatus.SERVICE_UNAVAILABLE
-            if not passing or clock.now() >= end:
+            transient = not isinstance(error, Refused) or error.status == HTTPStatus.SERVICE_UNAVAILABLE
+            if not transient or clock.now() >= deadline:
                 raise
             clock.sleep(1)
         else:

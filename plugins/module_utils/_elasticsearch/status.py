@@ -13,7 +13,7 @@ from ansible_collections.holdfast.platform.plugins.module_utils._status.report i
 
 
 def report(guard: Mapping[str, Any], _service: str) -> Report:
-    """Ask the node for its master, and the master for the cluster's health. Raises Failed."""
+    """Query the node for its master and, on the master, the cluster health. Raises Failed."""
     access, name = guard["access"], guard["name"]
     client = elasticsearch.Client(guard["members"], access["ca"], access["user"], access["password"])
     master = elasticsearch.look(client, name).master

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Which version of Elasticsearch may come after which, and what it can't read: decisions, without asking anybody."""
+"""Elasticsearch upgrade paths and index compatibility, as pure functions."""
 
 from __future__ import annotations
 
@@ -14,19 +14,19 @@ from ansible_collections.holdfast.platform.plugins.module_utils._host.version im
 LAST: Mapping[int, int] = {6: 8, 7: 17, 8: 19}
 #: Releases that are older than that last minor version, each with the series to upgrade from instead.
 EARLY: Mapping[tuple[int, int], tuple[int, int]] = {(9, 0): (8, 18)}
-#: The number that an index has of the version that made it, for each major version.
+#: The multiplier of the major version in `index.version.created`.
 _MAJOR = 1_000_000
 
 
 def refusal(before: str, after: str) -> str:
-    """Say why a member may not go from one version to another; empty when it may."""
+    """Return why a member cannot be upgraded from one version to another; empty if it can."""
     old, new = parse(before), parse(after)
     if new < old:
-        return f"Elasticsearch has {before}, and never goes back to {after}"
+        return f"Elasticsearch {before} cannot be downgraded to {after}"
     if new[0] == old[0]:
         return ""
     if old[0] not in LAST:
-        return f"which minor version of Elasticsearch {old[0]} can become {after} is known to a newer Holdfast"
+        return f"a newer Holdfast is needed to determine the upgrade path from Elasticsearch {old[0]} to {after}"
     if EARLY.get(new[:2]) == old[:2]:
         return ""
     # The last minor version of this major one, or else of the next.
@@ -51,16 +51,16 @@ REFUSALS = {"elasticsearch": refusal}
 
 
 def unreadable(indices: Mapping[str, Any], target: str) -> list[str]:
-    """Name the indices that a version can't read: those from before the last major one.
+    """Return the indices that a version cannot read: those created before the previous major version.
 
-    9 reads those of 7, too, when they were made read-only. indices: `/_all/_settings?flat_settings=true`.
+    Version 9 also reads version 7 indices that are marked read-only. indices: `/_all/_settings?flat_settings=true`.
     """
     major = parse(target)[0]
-    found = []
+    names = []
     for name, index in indices.items():
         settings = index["settings"]
-        made = int(settings["index.version.created"]) // _MAJOR
-        kept = major >= 9 and made == major - 2 and settings.get("index.verified_read_only") == "true"  # noqa: PLR2004
-        if made < major - 1 and not kept:
-            found.append(name)
-    return sorted(found)
+        created = int(settings["index.version.created"]) // _MAJOR
+        read_only = major >= 9 and created == major - 2 and settings.get("index.verified_read_only") == "true"  # noqa: PLR2004
+        if created < major - 1 and not read_only:
+            names.append(name)
+    return sorted(names)

@@ -1,64 +1,64 @@
 ---
 # Members
 # -------
-# Inventory group that holds the members of this cluster.
+# Inventory group of the cluster's members.
 elasticsearch_group: elasticsearch
 
-# Hosts that are members: `name`, `address`, `zone` and `fqdn` each.
+# The members, each with `name`, `address`, `zone` and `fqdn`. Defaults to the hosts of elasticsearch_group.
 elasticsearch_members: "{{ lookup('holdfast.platform.hosts', elasticsearch_group) }}"
 
-# What a member does: `master` (may lead the cluster), `data` or tiers of it such as `data_hot`, `ingest`, ... Give hosts other ones to have members for
-# one thing alone; an empty list makes a member that only passes requests on.
+# Node roles: `master` (master-eligible), `data` or a data tier such as `data_hot`, `ingest`, and so on. Set them per host for dedicated nodes. An empty
+# list makes a coordinating-only node.
 elasticsearch_node_roles: [master, data, ingest]
 
-# The cluster's name. It can't change once the cluster is formed.
+# Cluster name. It cannot be changed after bootstrap.
 elasticsearch_cluster_name: "{{ site_name | default('holdfast') }}"
 
 # Version
 # -------
-# Version or series that installations and upgrades are limited to, quoted: "8.19.4", "8.19" or "8". Empty allows the newest. Only the playbook `upgrade`
-# changes the version of a running cluster, and a new member always gets the version of the others.
+# Version or series to pin installations and upgrades to, quoted: "8.19.4", "8.19" or "8". Empty allows the latest. Only the `upgrade` playbook changes
+# the version of a running cluster, and a new member always gets the cluster's version.
 elasticsearch_version: ""
 
 # Ports
 # -----
-# Port for clients.
+# HTTP port for clients.
 elasticsearch_http_port: "{{ lookup('holdfast.platform.port', 'elasticsearch', 'http') }}"
 
-# Port by which members talk to each other.
+# Transport port for traffic between members.
 elasticsearch_transport_port: "{{ lookup('holdfast.platform.port', 'elasticsearch', 'transport') }}"
 
-# Port of the exporter, which gives Elasticsearch's metrics. It runs where somebody asks: sites with Prometheus.
+# Port of the metrics exporter, which runs only on sites with Prometheus.
 elasticsearch_metrics_port: "{{ lookup('holdfast.platform.port', 'elasticsearch', 'metrics') }}"
 
 # Memory and settings
 # -------------------
-# Heap size, such as 8GiB; a bare number is in MiB. The host needs twice as much memory. 0 is Elasticsearch's own rule, half of the memory and at most
-# 31 GiB, for hosts that carry nothing else.
+# Heap size, such as 8GiB; a bare number is in MiB. The host needs twice as much memory. 0 uses Elasticsearch's automatic sizing (half of the memory, at
+# most 31 GiB), which suits dedicated hosts.
 elasticsearch_heap: 0
 
-# Files that a member may have open. It does not start below 65535.
+# Open file limit. Elasticsearch does not start with less than 65535.
 elasticsearch_open_files: 65535
 
-# Other settings of elasticsearch.yml, by name; a change restarts the members one at a time. What the cluster stands on is refused.
+# Additional elasticsearch.yml settings by name. A change triggers a rolling restart. Settings that the cluster depends on are rejected.
 elasticsearch_settings: {}
 
-# Secure settings for the keystore, by name, such as the keys of an object store; a change restarts the members one at a time. Others in it stay.
+# Secure settings for the keystore by name, such as object storage keys. A change triggers a rolling restart. Other keystore entries are preserved.
 elasticsearch_keystore: {}
 
-# What the cluster keeps about itself
-# -----------------------------------
-# Bodies are those of Elasticsearch's own interface. What is declared no more is removed, if nobody has changed it since.
+# Cluster settings and objects
+# ----------------------------
+# Values are Elasticsearch API request bodies. Objects that are no longer declared are deleted, unless they were changed manually.
 # Persistent cluster settings, with dotted names or nested. They take effect without a restart.
 elasticsearch_cluster_settings: {}
 
-# Repositories of snapshots, by name, with `type` and `settings`. All members have to reach them; copies go into each that is not `readonly`.
+# Snapshot repositories by name, with `type` and `settings`. All members must be able to reach them. Backups go to each one that is not `readonly`.
 elasticsearch_repositories: {}
 
-# Policies of snapshot lifecycle management, by name, for snapshots besides the copies below.
+# Snapshot lifecycle management (SLM) policies by name, for snapshots in addition to the scheduled backups.
 elasticsearch_snapshot_lifecycles: {}
 
-# Policies of index lifecycle management, by name.
+# Index lifecycle management (ILM) policies by name.
 elasticsearch_lifecycles: {}
 
 # Ingest pipelines, by name.
@@ -83,59 +83,60 @@ elasticsearch_component_template_files: []
 # Files with more index templates, like elasticsearch_lifecycle_files.
 elasticsearch_index_template_files: []
 
-# Roles, by name: what their users may do.
+# Security roles by name, which define the privileges of users.
 elasticsearch_roles: {}
 
 # Role mappings, by name.
 elasticsearch_role_mappings: {}
 
-# What applications log in with, by name, as P(holdfast.platform.elasticsearch_users#lookup) takes them.
+# Application users by name, in the format of P(holdfast.platform.elasticsearch_users#lookup).
 elasticsearch_users: {}
 
 # Secrets
 # -------
-# Administrator, and password. Each member knows them by itself, so that they count when the cluster has no master, too.
+# Administrator name and password. They are stored in each member's file realm, so they also work when the cluster has no master.
 elasticsearch_admin_user: "{{ lookup('holdfast.platform.user', 'elasticsearch/admin', 'holdfast') }}"
 elasticsearch_admin_password: "{{ lookup('holdfast.platform.secret', 'elasticsearch/admin') }}"
 
-# What the members make copies with.
+# Password of the user that takes snapshots.
 elasticsearch_copies_password: "{{ lookup('holdfast.platform.secret', 'elasticsearch/copies') }}"
 
 # Access to etcd
 # --------------
-# Base URLs of the etcd members; the lock lies there that lets one member at a time stop.
+# Base URLs of the etcd members, which hold the lock that lets only one member stop at a time.
 elasticsearch_etcd_endpoints: >-
   {{ lookup('holdfast.platform.hosts', 'etcd') | holdfast.platform.endpoints(lookup('holdfast.platform.port', 'etcd', 'client')) }}
 
-# User, password and key prefix there.
+# User, password and key prefix in etcd.
 elasticsearch_etcd_user: "{{ lookup('holdfast.platform.user', 'elasticsearch/etcd', 'elasticsearch') }}"
 elasticsearch_etcd_password: "{{ lookup('holdfast.platform.secret', 'elasticsearch/etcd') }}"
 elasticsearch_etcd_prefix: /holdfast/elasticsearch/
 
 # Backup
 # ------
-# When a copy goes into the repositories, as systemd.time(7) writes it.
+# Snapshot schedule, as a systemd.time(7) calendar expression.
 elasticsearch_backup_calendar: hourly
 
-# How many snapshots are kept of each period; `last` and `yearly` are possible too. Periods that you leave out keep their defaults.
+# Number of snapshots to keep per period. Also accepts `last` and `yearly`. Omitted periods keep their defaults.
 elasticsearch_backup_keep: {hourly: 24, daily: 7, weekly: 4, monthly: 12}
 
-# Patterns of indices and data streams that snapshots leave out. By default traces and all logs but the audit tier, which would outlive their retention there.
+# Patterns of indices and data streams to exclude from snapshots. Defaults to traces and all logs except the audit tier, which would otherwise outlive
+# their retention.
 elasticsearch_backup_exclude: [holdfast-logs-short-*, holdfast-logs-long-*, holdfast-traces-*]
 
 # Restore
 # -------
-# Copy that the verb `restore` takes: its name, or a time (the newest copy before it); empty is the newest.
+# Snapshot to restore: a name, or a time to select the latest snapshot before it. Empty selects the latest.
 # `holdfast restore elasticsearch --to TIME` sets it.
 elasticsearch_restore_time: ""
 
-# Indices and data streams that come back, also with `*`; an empty list means all that the cluster lacks.
+# Indices and data streams to restore, with optional `*` wildcards. An empty list restores all missing ones.
 elasticsearch_restore_indices: []
 
-# What is put before their names, to have them beside those that are there.
+# Prefix for the restored names, to restore alongside existing indices.
 elasticsearch_restore_prefix: ""
 
-# UUID of the cluster whose snapshot is restored, or `current`. Needed only if the snapshots that fit are of several clusters.
+# UUID of the cluster whose snapshot is restored, or `current`. Needed only if snapshots of several clusters match.
 elasticsearch_restore_cluster: ""
 
 # Whether users, roles, API keys, templates, policies and settings are restored too: `always`, `never`, or `auto` for a complete restore onto a new,
@@ -144,22 +145,22 @@ elasticsearch_restore_global_state: auto
 
 # Removal
 # -------
-# Member that the verb `remove` takes out of the cluster, dead or alive; `holdfast remove HOST` sets it.
+# Member to remove from the cluster, running or dead. `holdfast remove HOST` sets it.
 elasticsearch_remove_member: "{{ remove_host | default('') }}"
 
-# Time for moving its shards to the other members, such as 10h; a bare number is in seconds.
+# Timeout for relocating the member's shards, such as 10h; a bare number is in seconds.
 elasticsearch_remove_drain: 3600
 
 # Rotation
 # --------
-# Phase that the verb `rotate` carries out; playbooks/rotate.yml sets it.
+# Rotation phase to run. playbooks/rotate.yml sets it.
 elasticsearch_rotation_phase: "{{ rotation_phase | default('added') }}"
 
-# Whether the controller that is at work on one is known to be dead; `holdfast rotate SECRET -e rotate_take_over=true` sets it.
+# Whether to break the rotation lock of a controller that is known to be dead. `holdfast rotate SECRET -e rotate_take_over=true` sets it.
 elasticsearch_rotation_take_over: "{{ rotate_take_over | default(false) }}"
 
-# Whether certificates that are old get their successors; `holdfast rotate --due` sets it.
+# Whether to renew certificates that are due. `holdfast rotate --due` sets it.
 elasticsearch_rotation_due: "{{ rotate_due | default(false) }}"
 
-# Time for applications to switch to the new user, such as 10m; a bare number is in seconds. After it the rotation stops, and resumes when it is run again.
+# Timeout for applications to switch to the new user, such as 10m; a bare number is in seconds. The rotation then stops, and resumes when rerun.
 elasticsearch_rotation_drain: 600

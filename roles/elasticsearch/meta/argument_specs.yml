@@ -1,20 +1,20 @@
 ---
 argument_specs:
   main:
-    short_description: Form an Elasticsearch cluster or keep it as declared
+    short_description: Deploy and configure an Elasticsearch cluster
     description: The variables of defaults/main.yml, with their types.
     options:
       elasticsearch_group:
-        description: Inventory group that holds the members of this cluster.
+        description: Inventory group of the cluster's members.
         type: str
         default: elasticsearch
       elasticsearch_members:
-        description: 'Hosts that are members: name, address, zone and fqdn each. By default those of elasticsearch_group.'
+        description: The members, each with `name`, `address`, `zone` and `fqdn`. Defaults to the hosts of elasticsearch_group.
         type: list
         elements: dict
       elasticsearch_node_roles:
-        description: 'What a member does: master (may lead the cluster), data or tiers of it such as data_hot, ingest, and
-          so on. An empty list makes a member that only passes requests on.'
+        description: 'Node roles: `master` (master-eligible), `data` or a data tier such as `data_hot`, `ingest`, and so on.
+          Set them per host for dedicated nodes. An empty list makes a coordinating-only node.'
         type: list
         elements: str
         default:
@@ -22,45 +22,44 @@ argument_specs:
           - data
           - ingest
       elasticsearch_cluster_name:
-        description: The cluster's name. It can't change once the cluster is formed.
+        description: Cluster name. It cannot be changed after bootstrap.
         type: str
         default: site_name | default('holdfast')
       elasticsearch_version:
-        description: 'Version or series that installations and upgrades are limited to, quoted: "8.19.4", "8.19" or "8". Empty
-          allows the newest. Only the playbook `upgrade` changes the version of a running cluster, and a new member always
-          gets the version of the others.'
+        description: 'Version or series to pin installations and upgrades to, quoted: "8.19.4", "8.19" or "8". Empty allows
+          the latest. Only the `upgrade` playbook changes the version of a running cluster, and a new member always gets the
+          cluster''s version.'
         type: raw
         default: ''
       elasticsearch_http_port:
-        description: Port for clients.
+        description: HTTP port for clients.
         type: int
         default: 9200
       elasticsearch_transport_port:
-        description: Port by which members talk to each other.
+        description: Transport port for traffic between members.
         type: int
         default: 9300
       elasticsearch_metrics_port:
-        description: 'Port of the exporter, which gives Elasticsearch''s metrics. It runs where somebody asks: sites with
-          Prometheus.'
+        description: Port of the metrics exporter, which runs only on sites with Prometheus.
         type: int
         default: 9114
       elasticsearch_heap:
-        description: Heap size, such as 8GiB; a bare number is in MiB. The host needs twice as much memory. 0 is Elasticsearch's
-          own rule, half of the memory and at most 31 GiB, for hosts that carry nothing else.
+        description: Heap size, such as 8GiB; a bare number is in MiB. The host needs twice as much memory. 0 uses Elasticsearch's
+          automatic sizing (half of the memory, at most 31 GiB), which suits dedicated hosts.
         type: raw
         default: 0
       elasticsearch_open_files:
-        description: Files that a member may have open. It does not start below 65535.
+        description: Open file limit. Elasticsearch does not start with less than 65535.
         type: int
         default: 65535
       elasticsearch_settings:
-        description: Other settings of elasticsearch.yml, by name; a change restarts the members one at a time. What the cluster
-          stands on is refused.
+        description: Additional elasticsearch.yml settings by name. A change triggers a rolling restart. Settings that the
+          cluster depends on are rejected.
         type: dict
         default: {}
       elasticsearch_keystore:
-        description: Secure settings for the keystore, by name, such as the keys of an object store; a change restarts the
-          members one at a time. Others in it stay.
+        description: Secure settings for the keystore by name, such as object storage keys. A change triggers a rolling restart.
+          Other keystore entries are preserved.
         type: dict
         default: {}
       elasticsearch_cluster_settings:
@@ -68,16 +67,16 @@ argument_specs:
         type: dict
         default: {}
       elasticsearch_repositories:
-        description: Repositories of snapshots, by name, with `type` and `settings`. All members have to reach them; copies
-          go into each that is not `readonly`.
+        description: Snapshot repositories by name, with `type` and `settings`. All members must be able to reach them. Backups
+          go to each one that is not `readonly`.
         type: dict
         default: {}
       elasticsearch_snapshot_lifecycles:
-        description: Policies of snapshot lifecycle management, by name, for snapshots besides the copies below.
+        description: Snapshot lifecycle management (SLM) policies by name, for snapshots in addition to the scheduled backups.
         type: dict
         default: {}
       elasticsearch_lifecycles:
-        description: Policies of index lifecycle management, by name.
+        description: Index lifecycle management (ILM) policies by name.
         type: dict
         default: {}
       elasticsearch_pipelines:
@@ -114,7 +113,7 @@ argument_specs:
         elements: str
         default: []
       elasticsearch_roles:
-        description: 'Roles, by name: what their users may do.'
+        description: Security roles by name, which define the privileges of users.
         type: dict
         default: {}
       elasticsearch_role_mappings:
@@ -122,12 +121,12 @@ argument_specs:
         type: dict
         default: {}
       elasticsearch_users:
-        description: What applications log in with, by name, as P(holdfast.platform.elasticsearch_users#lookup) takes them.
+        description: Application users by name, in the format of P(holdfast.platform.elasticsearch_users#lookup).
         type: dict
         no_log: false
         default: {}
       elasticsearch_admin_user:
-        description: The administrator, of whom there are two in turn.
+        description: Administrator name, which alternates between two users with each rotation.
         type: str
         default: lookup('holdfast.platform.user', 'elasticsearch/admin', 'holdfast')
       elasticsearch_admin_password:
@@ -136,17 +135,17 @@ argument_specs:
         no_log: true
         default: lookup('holdfast.platform.secret', 'elasticsearch/admin')
       elasticsearch_copies_password:
-        description: What the members make copies with.
+        description: Password of the user that takes snapshots.
         type: str
         no_log: true
         default: lookup('holdfast.platform.secret', 'elasticsearch/copies')
       elasticsearch_etcd_endpoints:
-        description: Base URLs of the etcd members, where the lock lies that lets one member at a time stop. By default those
-          of the group etcd, if the site has one.
+        description: Base URLs of the etcd members, which hold the lock that lets only one member stop at a time. Defaults
+          to the hosts of the etcd group, if the site has one.
         type: list
         elements: str
       elasticsearch_etcd_user:
-        description: User in etcd with which a run takes the lock of this cluster.
+        description: The etcd user that takes this cluster's lock.
         type: str
         default: lookup('holdfast.platform.user', 'elasticsearch/etcd', 'elasticsearch')
       elasticsearch_etcd_password:
@@ -155,16 +154,16 @@ argument_specs:
         no_log: true
         default: lookup('holdfast.platform.secret', 'elasticsearch/etcd')
       elasticsearch_etcd_prefix:
-        description: Prefix of the keys of elasticsearch_etcd_user in etcd.
+        description: Key prefix of elasticsearch_etcd_user in etcd.
         type: str
         default: /holdfast/elasticsearch/
       elasticsearch_backup_calendar:
-        description: When a copy goes into the repositories, as systemd.time(7) writes it.
+        description: Snapshot schedule, as a systemd.time(7) calendar expression.
         type: str
         default: hourly
       elasticsearch_backup_keep:
-        description: How many snapshots are kept of each period; `last` and `yearly` are possible too. Periods that you leave
-          out keep their defaults.
+        description: Number of snapshots to keep per period. Also accepts `last` and `yearly`. Omitted periods keep their
+          defaults.
         type: dict
         default:
           hourly: 24
@@ -172,8 +171,8 @@ argument_specs:
           weekly: 4
           monthly: 12
       elasticsearch_backup_exclude:
-        description: Patterns of indices and data streams that snapshots leave out. By default traces and all logs but the
-          audit tier, which would outlive their retention there.
+        description: Patterns of indices and data streams to exclude from snapshots. Defaults to traces and all logs except
+          the audit tier, which would otherwise outlive their retention.
         type: list
         elements: str
         default:
@@ -181,22 +180,23 @@ argument_specs:
           - holdfast-logs-long-*
           - holdfast-traces-*
       elasticsearch_restore_time:
-        description: 'Copy that the verb `restore` takes: its name, or a time (the newest copy before it); empty is the newest.
+        description: 'Snapshot to restore: a name, or a time to select the latest snapshot before it. Empty selects the latest.
           `holdfast restore elasticsearch --to TIME` sets it.'
         type: str
         default: ''
       elasticsearch_restore_indices:
-        description: Indices and data streams that come back, also with `*`; an empty list means all that the cluster lacks.
+        description: Indices and data streams to restore, with optional `*` wildcards. An empty list restores all missing
+          ones.
         type: list
         elements: str
         default: []
       elasticsearch_restore_prefix:
-        description: What is put before their names, to have them beside those that are there.
+        description: Prefix for the restored names, to restore alongside existing indices.
         type: str
         default: ''
       elasticsearch_restore_cluster:
-        description: UUID of the cluster whose snapshot is restored, or `current`. Needed only if the snapshots that fit are
-          of several clusters.
+        description: UUID of the cluster whose snapshot is restored, or `current`. Needed only if snapshots of several clusters
+          match.
         type: str
         default: ''
       elasticsearch_restore_global_state:
@@ -209,15 +209,15 @@ argument_specs:
           - never
         default: auto
       elasticsearch_remove_member:
-        description: Member that the verb `remove` takes out of the cluster, dead or alive; `holdfast remove HOST` sets it.
+        description: Member to remove from the cluster, running or dead. `holdfast remove HOST` sets it.
         type: str
         default: remove_host | default('')
       elasticsearch_remove_drain:
-        description: Time for moving its shards to the other members, such as 10h; a bare number is in seconds.
+        description: Timeout for relocating the member's shards, such as 10h; a bare number is in seconds.
         type: raw
         default: 3600
       elasticsearch_rotation_phase:
-        description: Phase that the verb `rotate` carries out; playbooks/rotate.yml sets it.
+        description: Rotation phase to run. playbooks/rotate.yml sets it.
         type: str
         choices:
           - added
@@ -227,42 +227,45 @@ argument_specs:
           - retired
         default: added
       elasticsearch_rotation_take_over:
-        description: Whether the controller that is at work on one is known to be dead; `holdfast rotate SECRET -e rotate_take_over=true`
-          sets it.
+        description: Whether to break the rotation lock of a controller that is known to be dead. `holdfast rotate SECRET
+          -e rotate_take_over=true` sets it.
         type: bool
         default: false
       elasticsearch_rotation_due:
-        description: Whether certificates that are old get their successors; `holdfast rotate --due` sets it.
+        description: Whether to renew certificates that are due. `holdfast rotate --due` sets it.
         type: bool
         default: false
       elasticsearch_rotation_drain:
-        description: Time for applications to switch to the new user, such as 10m; a bare number is in seconds. After it the
-          rotation stops, and resumes when it is run again.
+        description: Timeout for applications to switch to the new user, such as 10m; a bare number is in seconds. The rotation
+          then stops, and resumes when rerun.
         type: raw
         default: 600
   verify:
     short_description: Check an Elasticsearch cluster
-    description: Each member stores a document, and another one finds it. Takes the variables of the entry point main.
+    description: Indexes a document on each member and searches for it on another. Takes the variables of the entry point
+      main.
     options: {}
   backup:
-    short_description: Copy an Elasticsearch cluster into its repositories now
-    description: Takes the variables of the entry point main. What the timer on the members does every hour. One index is
-      read back from the copy.
+    short_description: Take a snapshot of an Elasticsearch cluster now
+    description: Takes the variables of the entry point main. Takes a snapshot in each repository, as the hourly timer does,
+      and test-restores one index.
     options: {}
   restore:
-    short_description: Bring back indices of an Elasticsearch cluster from a copy
-    description: Takes the variables of the entry point main. Onto members that run, or onto empty ones. What is there stays.
+    short_description: Restore Elasticsearch indices from a snapshot
+    description: Takes the variables of the entry point main. Restores onto running or empty members. Existing indices are
+      kept.
     options: {}
   rotate:
-    short_description: The cluster's part in the rotation of its secrets
-    description: Takes the variables of the entry point main. Can be run any number of times.
+    short_description: Rotate the secrets of an Elasticsearch cluster
+    description: Takes the variables of the entry point main. Safe to rerun.
     options: {}
   upgrade:
-    short_description: Bring the packages of an Elasticsearch cluster to their newest versions
-    description: Takes the variables of the entry point main. A copy first, then one member at a time, the master last.
+    short_description: Upgrade the packages of an Elasticsearch cluster
+    description: Takes the variables of the entry point main. Takes a snapshot, then performs a rolling upgrade, the master
+      last.
     options: {}
   remove:
-    short_description: Take a member out of an Elasticsearch cluster
-    description: Takes the variables of the entry point main. The others get what it holds first. It may be dead, or gone
-      from the inventory. Its data are kept.
+    short_description: Remove a member from an Elasticsearch cluster
+    description: Takes the variables of the entry point main. Relocates the member's shards first. The member may be dead
+      or no longer in the inventory. Its data stays on disk.
     options: {}

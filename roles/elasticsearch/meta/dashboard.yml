@@ -1,33 +1,33 @@
 ---
 title: Elasticsearch
 panels:
-  - title: Copies without a place
-    shows: Parts of indices that no member has. They are missing until a member is back, or for good where copies have no room.
+  - title: Unassigned shards
+    shows: Shards that are not allocated to any member. They stay unassigned until a member returns, or permanently if there is no room for them.
     unit: count
     query: max by (cluster) (elasticsearch_cluster_health_unassigned_shards{zone=~"$zone"})
     site: true
-  - title: Documents stored
-    shows: By the member that has them, copies too.
+  - title: Indexing rate
+    shows: Documents indexed per member, including replicas.
     unit: rate
     query: sum by (host) (rate(elasticsearch_indices_indexing_index_total{zone=~"$zone"}[5m]))
   - title: Searches
-    shows: Parts of indices that were searched, by member.
+    shows: Shard-level queries per member.
     unit: rate
     query: sum by (host) (rate(elasticsearch_indices_search_query_total{zone=~"$zone"}[5m]))
-  - title: Time of a search
-    shows: For one part of an index, on average. It grows with the heap's use, and with parts that are too large.
+  - title: Search latency
+    shows: Average query time per shard. It rises with heap usage and with oversized shards.
     unit: seconds
     query: >-
       sum by (host) (rate(elasticsearch_indices_search_query_time_seconds{zone=~"$zone"}[5m]))
       / sum by (host) (rate(elasticsearch_indices_search_query_total{zone=~"$zone"}[5m]))
   - title: Heap
-    shows: Share in use. It goes up and down; a line that stays over 90 % is a member that soon answers nobody.
+    shows: Heap utilization. It fluctuates; a member that stays above 90% will soon stop responding.
     unit: share
     query: >-
       max by (host) (elasticsearch_jvm_memory_used_bytes{area="heap", zone=~"$zone"}
       / elasticsearch_jvm_memory_max_bytes{area="heap", zone=~"$zone"})
-  - title: Free disk
-    shows: Under 15 % a member gets no new copies, and under 5 % its indices can't be written.
+  - title: Free disk space
+    shows: Below 15% no new shards are allocated to a member, and below 5% its indices become read-only.
     unit: share
     query: >-
       min by (host) (elasticsearch_filesystem_data_available_bytes{zone=~"$zone"}

@@ -1,5 +1,5 @@
 ---
-# What the rest of the house knows of Elasticsearch.
+# Service descriptor of Elasticsearch.
 tier: data
 kind: quorum
 after: [etcd]

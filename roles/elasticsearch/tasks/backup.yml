@@ -1,5 +1,5 @@
 ---
-- name: Copy the cluster into its repositories
+- name: Take a snapshot in each repository
   holdfast.platform.elasticsearch_copies:
     state: made
   module_defaults:
@@ -8,7 +8,7 @@
   any_errors_fatal: true
   register: __elasticsearch_made
 
-- name: Record what was done
+- name: Record the backup in the audit log
   ansible.builtin.set_fact:
     recorded_figures: # noqa: var-naming[no-role-prefix]
       repositories: "{{ __elasticsearch_made.repositories | join(', ') }}"

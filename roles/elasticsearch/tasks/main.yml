@@ -2,7 +2,7 @@
 - name: Validate the Elasticsearch variables
   ansible.builtin.import_tasks: main/validate.yml
 
-- name: Check the host, and pin the version
+- name: Check the host requirements and pin the version
   holdfast.platform.packages:
     names: "{{ __elasticsearch_packages }}"
     before: "{{ __elasticsearch_before_packages }}"
@@ -15,18 +15,18 @@
   ansible.builtin.include_tasks: main/install.yml
   when: __elasticsearch_host.missing | length > 0
 
-# Elasticsearch reloads these files by itself. The exporter reads the CA only at its start.
+# Elasticsearch reloads these files automatically. The exporter reads the CA only at startup.
 - name: Issue the certificates
   holdfast.platform.certificate:
     service: elasticsearch
     directory: "{{ __elasticsearch_pki }}"
     trust_effects: "{{ {__elasticsearch_exporter: 'restart'} if __elasticsearch_exported else {} }}"
 
-- name: Configure
+- name: Configure Elasticsearch
   ansible.builtin.import_tasks: main/configure.yml
 
-# Without data it waits until a cluster lets it in.
-- name: Run the member
+# A member without data waits to join a cluster.
+- name: Start or restart Elasticsearch
   holdfast.platform.member:
     service: elasticsearch
     units: "{{ __elasticsearch_units }}"
@@ -36,18 +36,18 @@
     guard: "{{ __elasticsearch_guard }}"
     timeout: 300
 
-- name: Bring the cluster to what is declared
+- name: Apply the cluster settings, objects and users
   holdfast.platform.elasticsearch_state:
   module_defaults:
     holdfast.platform.elasticsearch_state: "{{ __elasticsearch_state }}"
   run_once: true
   register: __elasticsearch_cluster
 
-- name: Form the cluster
+- name: Bootstrap the cluster
   ansible.builtin.include_tasks: main/form.yml
   when: not __elasticsearch_cluster.formed and not ansible_check_mode
 
-- name: Make the first copy
+- name: Take the initial snapshot
   ansible.builtin.include_tasks: main/first_copy.yml
   when:
     - __elasticsearch_backups and not __elasticsearch_restoring | default(false) and not ansible_check_mode

@@ -1,37 +1,37 @@
 ---
-- name: Go on with whoever answers
+- name: Continue with the reachable members only
   ansible.builtin.import_role:
     name: holdfast.platform._common
     tasks_from: leaving.yml
   vars: {leaving_key: elasticsearch_remove_member}
 
-- name: Take it out of the cluster
+- name: Remove the member from the cluster
   module_defaults:
     holdfast.platform.elasticsearch_member: "{{ __elasticsearch_access | combine({'name': elasticsearch_remove_member}) }}"
   block:
-    - name: Let the others have what it holds
+    - name: Relocate the member's shards and exclude it from voting
       holdfast.platform.elasticsearch_member:
         state: leaving
         timeout: "{{ elasticsearch_remove_drain | holdfast.platform.typed('elasticsearch_remove_drain') }}"
       run_once: true
 
-    - name: Stop it on its host
+    - name: Stop Elasticsearch on the removed member
       holdfast.platform.member:
         service: elasticsearch
         units: "{{ __elasticsearch_units }}"
         state: stopped
-        # Now it still has copies that nobody else has.
+        # In check mode no shards were relocated, so the member may still hold the only copies.
         guard: "{{ omit if ansible_check_mode else __elasticsearch_guard }}"
       when: inventory_hostname == elasticsearch_remove_member
 
-    # Also when it could not be stopped: then it has its place again.
-    - name: Let the others forget it
+    # Also runs if the member could not be stopped, which returns it to service.
+    - name: Confirm the removal and clear the exclusions
       holdfast.platform.elasticsearch_member:
         state: absent
       run_once: true
       register: __elasticsearch_left
 
-- name: Record what was done
+- name: Record the removal in the audit log
   ansible.builtin.set_fact:
     recorded_figures: # noqa: var-naming[no-role-prefix]
       member: "{{ elasticsearch_remove_member }}"

@@ -1,11 +1,11 @@
 ---
-# Onto members that run or onto empty ones. What the cluster has already stays as it is.
-- name: Remember when it began
+# Restores onto running or empty members. Existing indices are left unchanged.
+- name: Record the start time
   ansible.builtin.set_fact:
     __elasticsearch_begin: "{{ now(utc=true).timestamp() }}"
   run_once: true
 
-- name: Make sure that there is a cluster
+- name: Ensure that a cluster is running
   ansible.builtin.include_tasks: main.yml
   vars:
     __elasticsearch_restoring: true
@@ -49,7 +49,7 @@
   register: __elasticsearch_restored
 
 # The global state is as old as the snapshot.
-- name: Bring the cluster to what is declared today
+- name: Reapply the declared settings, objects and users
   holdfast.platform.elasticsearch_state:
   module_defaults:
     holdfast.platform.elasticsearch_state: "{{ __elasticsearch_state }}"
@@ -64,7 +64,7 @@
   when: __elasticsearch_backups and __elasticsearch_restored.recovered and not ansible_check_mode
   run_once: true
 
-- name: Record what was done
+- name: Record the restore in the audit log
   ansible.builtin.set_fact:
     recorded_figures: # noqa: var-naming[no-role-prefix]
       copy: "{{ __elasticsearch_restored.chosen.id }}"
@@ -78,7 +78,7 @@
       stayed: "{{ __elasticsearch_restored.left | length }}"
   run_once: true
 
-- name: Say what was done
+- name: Show the restore summary
   ansible.builtin.debug:
     var: recorded_figures
   run_once: true

@@ -1,22 +1,22 @@
 ---
-# Who may log in, and with which password, follows from the versions of the secrets: in the middle of a rotation both users of a pair may.
-- name: Keep other controllers out
+# The secrets' versions determine the enabled users and their passwords. During a rotation, both users of a pair are enabled.
+- name: Lock out other controllers
   holdfast.platform.rotation:
     state: fenced
     owner: elasticsearch
     take_over: "{{ elasticsearch_rotation_take_over }}"
   when: __elasticsearch_rotating | length > 0
 
-# Members read certificates and trusted roots anew when their files change.
-- name: Follow the site's CA
+# Members reload certificates and trusted CAs when the files change.
+- name: Update the certificates and trusted CAs
   ansible.builtin.include_tasks: main.yml
   when: __elasticsearch_follows
 
-- name: Let the members and their programs know what counts now
+- name: Write the current credentials to the configuration files
   ansible.builtin.import_tasks: main/configure.yml
   when: __elasticsearch_rotating | length > 0 and elasticsearch_rotation_phase in ['added', 'switched', 'retired']
 
-- name: Let the exporter log in with its new password
+- name: Restart the exporter with its new password
   holdfast.platform.member:
     service: elasticsearch
     units: ["{{ __elasticsearch_exporter }}"]
@@ -24,15 +24,15 @@
     bundles: [elasticsearch]
   when: "__elasticsearch_exported and 'elasticsearch/metrics' in __elasticsearch_rotating and elasticsearch_rotation_phase == 'switched'"
 
-- name: Accept what is used now and next
+- name: Update the application users for this rotation phase
   holdfast.platform.elasticsearch_state:
   module_defaults:
     holdfast.platform.elasticsearch_state: "{{ __elasticsearch_state }}"
   when: __elasticsearch_rotating | length > 0 and elasticsearch_rotation_phase in ['added', 'retired']
   run_once: true
 
-# A member reads its file of users every five seconds.
-- name: Try the members' own new values from here
+# A member reloads its users file every five seconds.
+- name: Check that the new internal passwords are accepted
   holdfast.platform.credentials:
     state: accepted
     credentials: "{{ __elasticsearch_new }}"
@@ -44,7 +44,7 @@
   vars:
     __elasticsearch_new: "{{ lookup('holdfast.platform.credentials', __elasticsearch_own_credentials, phase='verified', version='next') }}"
 
-- name: Wait until connections of before are gone
+- name: Wait for old client connections to close
   holdfast.platform.elasticsearch_clients:
     hosts: "{{ __elasticsearch_leaving.hosts }}"
     since: "{{ __elasticsearch_leaving.since }}"
@@ -56,7 +56,7 @@
   vars:
     __elasticsearch_leaving: "{{ lookup('holdfast.platform.elasticsearch_users', elasticsearch_users, drained=true) }}"
 
-- name: Make sure that the members' own old values are refused
+- name: Check that the old internal passwords are rejected
   holdfast.platform.credentials:
     state: refused
     credentials: "{{ __elasticsearch_old }}"

@@ -1,5 +1,5 @@
 ---
-# Newest packages that elasticsearch_version allows, one member at a time, the master last. Run again, it resumes where it was interrupted.
+# Rolling upgrade to the latest packages that elasticsearch_version allows, the master last. A rerun resumes an interrupted upgrade.
 - name: Validate the Elasticsearch variables
   ansible.builtin.import_tasks: main/validate.yml
 
@@ -14,12 +14,12 @@
 - name: Refuse a preview with an outdated pin
   ansible.builtin.assert:
     that: __elasticsearch_host is not changed
-    fail_msg: elasticsearch_version has changed, and check mode cannot apply it. Run the site first, which upgrades nothing
+    fail_msg: elasticsearch_version has changed, and check mode cannot apply it. Run `holdfast deploy` first, which upgrades nothing
     quiet: true
   when: ansible_check_mode
   any_errors_fatal: true
 
-- name: Upgrade member by member
+- name: Perform a rolling upgrade
   module_defaults:
     holdfast.platform.upgrade:
       service: elasticsearch
@@ -28,10 +28,10 @@
       stops: true
       guard: "{{ __elasticsearch_guard }}"
   block:
-    - name: Fetch what is due
+    - name: Download the newer packages
       holdfast.platform.upgrade:
         state: fetched
-      any_errors_fatal: true # or the members that can would go ahead, and the cluster would have two versions
+      any_errors_fatal: true # otherwise the other members would upgrade, leaving mixed versions
       register: __elasticsearch_due
 
     - name: Refuse a pinned version that cannot be installed
@@ -48,8 +48,8 @@
           {{ __elasticsearch_due.packages | select('match', 'elasticsearch ') | map('split', ' ') | map('last') | first
           | default(__elasticsearch_host.versions.elasticsearch | default('no package')) }}
 
-    # An upgrade that was killed may have left a member down, and the others without leave to replace its copies.
-    - name: Run the member
+    # An interrupted upgrade may have left a member down and replica allocation disabled.
+    - name: Ensure that Elasticsearch is running
       holdfast.platform.member:
         service: elasticsearch
         units: "{{ __elasticsearch_units }}"
@@ -57,29 +57,29 @@
         guard: "{{ __elasticsearch_guard }}"
         timeout: 300
 
-    - name: Bring the cluster to what is declared
+    - name: Apply the cluster settings, objects and users
       holdfast.platform.elasticsearch_state:
       module_defaults:
         holdfast.platform.elasticsearch_state: "{{ __elasticsearch_state }}"
       run_once: true
 
-    # There is no way back from a newer version but a copy.
-    - name: Prepare for another version
+    # The only rollback from a newer version is a snapshot restore.
+    - name: Prepare for the new version
       when: __elasticsearch_newer | length > 0
       vars:
         __elasticsearch_newer: >-
           {{ ansible_play_hosts | map('extract', hostvars, ['__elasticsearch_due', 'packages']) | select('defined') | flatten
           | select('match', 'elasticsearch ') }}
       block:
-        - name: Make sure that all is well, and that the new version can read it
+        - name: Check cluster health and index compatibility
           holdfast.platform.elasticsearch_health:
             becomes: "{{ __elasticsearch_newer | first | split(' ') | last }}"
-            patience: 300        # a member that has just come back gets its copies
+            patience: 300        # a restarted member may still be recovering shards
           module_defaults:
             holdfast.platform.elasticsearch_health: "{{ __elasticsearch_access }}"
           run_once: true
 
-        - name: Copy the cluster
+        - name: Take a pre-upgrade snapshot
           ansible.builtin.include_tasks: backup.yml
           when: __elasticsearch_backups
 

@@ -1,14 +1,14 @@
 ---
-- name: Tell everything that is wrong
+- name: Run all Elasticsearch checks
   block:
-    # Each member stores a document, and another one finds it. One host asks for all.
+    # Index a document on each member and search for it on another. One host runs the check for all.
     - name: Check the cluster
       holdfast.platform.elasticsearch_health:
       module_defaults:
         holdfast.platform.elasticsearch_health: "{{ __elasticsearch_access }}"
       run_once: true
   always:
-    - name: Check the copies
+    - name: Check the snapshots
       holdfast.platform.elasticsearch_copies:
         state: verified
       module_defaults:

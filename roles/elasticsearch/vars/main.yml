@@ -1,14 +1,14 @@
 ---
-# What this role calls things where the vendor's package has them.
+# Names and paths of the vendor's package.
 __elasticsearch_unit: elasticsearch.service
-__elasticsearch_pki: /etc/elasticsearch/pki # it may read nothing outside of its own directory
+__elasticsearch_pki: /etc/elasticsearch/pki # Elasticsearch cannot read files outside its configuration directory
 
 __elasticsearch_heap: "{{ elasticsearch_heap | holdfast.platform.typed('elasticsearch_heap') }}" # MiB
 __elasticsearch_keep: "{{ elasticsearch_backup_keep | holdfast.platform.typed('elasticsearch_backup_keep') }}"
 __elasticsearch_exclude: "{{ elasticsearch_backup_exclude | holdfast.platform.listed }}"
 __elasticsearch_pin: "{{ elasticsearch_version | default('', true) | string }}"
 
-# Without the host's own memory and limits it would not start (Elasticsearch's bootstrap checks).
+# Memory and limits that the host must provide to pass Elasticsearch's bootstrap checks.
 __elasticsearch_requires:
   memory: "{{ [1024, __elasticsearch_heap * 2] | max }}"
   files: "{{ elasticsearch_open_files }}"
@@ -18,7 +18,7 @@ __elasticsearch_backup_timer: holdfast-backup-elasticsearch.timer
 __elasticsearch_exporter: prometheus-elasticsearch-exporter.service
 __elasticsearch_exported: "{{ lookup('holdfast.platform.sources', 'elasticsearch', 'metrics') | length > 0 }}"
 __elasticsearch_packages: "{{ ['elasticsearch'] + (['prometheus-elasticsearch-exporter'] if __elasticsearch_exported else []) }}"
-# Or the package sets up certificates and passwords of its own.
+# Prevents the package from generating its own certificates and passwords.
 __elasticsearch_before_packages: {/etc/elasticsearch/elasticsearch.yml: "xpack.security.autoconfiguration.enabled: false\n"}
 __elasticsearch_package_units: >-
   {{ {'elasticsearch': __elasticsearch_unit}
@@ -33,7 +33,7 @@ __elasticsearch_files: >-
 __elasticsearch_own_files:
   /etc/elasticsearch/elasticsearch.yml: {mode: "0640", group: elasticsearch}
   /etc/elasticsearch/jvm.options.d/holdfast.options: {when: "{{ __elasticsearch_heap > 0 }}"}
-  # Read anew when they change: a member that joins or leaves restarts nobody.
+  # Reloaded on change, so adding or removing a member needs no restart.
   /etc/elasticsearch/unicast_hosts.txt: {effect: none}
   /etc/elasticsearch/users: {mode: "0640", group: elasticsearch, effect: none}
   /etc/elasticsearch/users_roles: {mode: "0640", group: elasticsearch, effect: none}
@@ -42,12 +42,12 @@ __elasticsearch_own_files:
   /etc/holdfast/elasticsearch/exporter.yml: {effect: none, when: "{{ __elasticsearch_exported }}"}
   /etc/systemd/system/prometheus-elasticsearch-exporter.service.d/*:
     {unit: "{{ __elasticsearch_exporter }}", effect: restart, when: "{{ __elasticsearch_exported }}"}
-  # Counts from the next start on, and is worth none.
+  # Takes effect at the next start, and does not justify a restart.
   /etc/systemd/system/elasticsearch.service.d/*: {effect: none}
   /etc/holdfast/elasticsearch/keystore.json:
     {mode: "0600", content: "{{ elasticsearch_keystore | to_json }}", when: "{{ elasticsearch_keystore | length > 0 }}"}
 
-# Repositories that take copies, and the directories that members share.
+# Writable snapshot repositories, and the shared directories.
 __elasticsearch_repositories: "{{ elasticsearch_repositories | holdfast.platform.elasticsearch_objects('repositories') }}"
 __elasticsearch_fixed: >-
   {{ (__elasticsearch_repositories | dict2items | selectattr('value.type', 'equalto', 'url') | map(attribute='key'))
@@ -58,7 +58,7 @@ __elasticsearch_backups: "{{ __elasticsearch_copied | length > 0 }}"
 __elasticsearch_shared: >-
   {{ __elasticsearch_repositories.values() | selectattr('type', 'equalto', 'fs') | map(attribute='settings.location') | select('match', '/') | unique | sort }}
 
-# What fills the keystore and makes copies is the collection's own code: what is tested is what runs.
+# The keystore sync and the backup timer run the collection's own module_utils, so hosts run the tested code.
 __elasticsearch_programs: /usr/local/lib/holdfast/elasticsearch
 __elasticsearch_run: >-
   /usr/bin/env PYTHONPATH={{ __elasticsearch_programs }} python3 -B -m ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch
@@ -82,18 +82,18 @@ __elasticsearch_self: "{{ elasticsearch_members | selectattr('name', 'equalto', 
 __elasticsearch_urls: "{{ dict(__elasticsearch_names | zip(elasticsearch_members | holdfast.platform.endpoints(elasticsearch_http_port))) }}"
 __elasticsearch_zones: "{{ elasticsearch_members | map(attribute='zone') | unique | sort }}"
 
-# Members that may lead. A host without a list of its own has that of the role's defaults, which has master.
+# Master-eligible members. A host that does not set elasticsearch_node_roles has the default roles, which include master.
 __elasticsearch_own_roles: "{{ lookup('holdfast.platform.of_hosts', *__elasticsearch_names, variable='elasticsearch_node_roles') }}"
 __elasticsearch_followers: "{{ __elasticsearch_own_roles | dict2items | rejectattr('value', 'contains', 'master') | map(attribute='key') }}"
 __elasticsearch_founders: "{{ __elasticsearch_names | difference(__elasticsearch_followers) }}"
 
-# What the site sets itself, what others may change of it, and what they must not.
+# Default settings, the inventory's overrides, and reserved settings that cannot be overridden.
 __elasticsearch_settings: >-
   {{ __elasticsearch_usual | combine(
     {'path.repo': __elasticsearch_shared} if __elasticsearch_shared else {},
     elasticsearch_settings | holdfast.platform.unreserved('elasticsearch_settings', __elasticsearch_reserved), __elasticsearch_reserved) }}
-# Who is cut off is given up within seconds, by default after 33: first the others miss their master, then the next master misses the one before. Who
-# misses a master that the others hear goes on following it.
+# Detect a partitioned node within seconds instead of the default 33: first the followers detect the lost master, then the new master detects the old
+# one. A node that loses a master that the others still reach keeps following it.
 __elasticsearch_usual:
   cluster.fault_detection.leader_check.timeout: 2s
   cluster.fault_detection.leader_check.retry_count: 2
@@ -118,33 +118,33 @@ __elasticsearch_tls:
   xpack.security.http.ssl.certificate: "{{ __elasticsearch_pki }}/elasticsearch.crt"
   xpack.security.http.ssl.key: "{{ __elasticsearch_pki }}/elasticsearch.key"
 
-# Who administers, makes copies, and reads metrics: both users of each while a password is replaced.
+# Internal users for administration, snapshots and metrics. Both users of a pair exist during a rotation.
 __elasticsearch_own_users:
   superuser: "{{ lookup('holdfast.platform.user', 'elasticsearch/admin', 'holdfast', all=true) | selectattr('password', 'defined') }}"
   holdfast_copies: "{{ lookup('holdfast.platform.user', 'elasticsearch/copies', 'holdfast-copies', all=true) | selectattr('password', 'defined') }}"
   holdfast_metrics: "{{ lookup('holdfast.platform.user', 'elasticsearch/metrics', 'holdfast-metrics', all=true) | selectattr('password', 'defined') }}"
 
-# The secrets whose rotation is at the phase that is carried out, and what the members and their programs log in with.
+# The secrets in the current rotation phase, and the internal credentials.
 __elasticsearch_rotating: "{{ lookup('holdfast.platform.rotating', 'elasticsearch', elasticsearch_rotation_phase) }}"
 __elasticsearch_own_credentials:
   - {secret: elasticsearch/admin, user: holdfast, own: true}
   - {secret: elasticsearch/copies, user: holdfast-copies, own: true}
   - {secret: elasticsearch/metrics, user: holdfast-metrics, own: true}
 
-# Whether certificates and trusted roots change in this phase: those of the site's CA, or all that are old.
+# Whether certificates and trusted CAs change in this phase, because the site's CA is rotating or certificates are due.
 __elasticsearch_follows: >-
   {{ (elasticsearch_rotation_phase in ['added', 'switched', 'retired']
       and lookup('holdfast.platform.rotating', 'pki', elasticsearch_rotation_phase) | length > 0)
   or (elasticsearch_rotation_phase == 'added' and elasticsearch_rotation_due | bool) }}
 
-# Defaults of every module of this role.
+# Connection options for every module of this role.
 __elasticsearch_access:
   members: "{{ __elasticsearch_urls }}"
   ca: "{{ __elasticsearch_pki }}/ca.crt"
   user: "{{ elasticsearch_admin_user }}"
   password: "{{ elasticsearch_admin_password }}"
 
-# Copies of a shard lie in different zones. When a zone fails, each other one still holds at most its share, ceil(copies / zones).
+# Allocate the copies of a shard to different zones. After a zone failure, each other zone still holds at most ceil(copies / zones).
 __elasticsearch_awareness: >-
   {{ {'cluster.routing.allocation.awareness.attributes': 'zone',
       'cluster.routing.allocation.awareness.force.zone.values': __elasticsearch_zones | join(',')} if __elasticsearch_zones | length > 1 else {} }}
@@ -176,7 +176,7 @@ __elasticsearch_state: >-
 __elasticsearch_copies: >-
   {{ __elasticsearch_access | combine({'repositories': __elasticsearch_copied, 'keep': __elasticsearch_keep, 'exclude': __elasticsearch_exclude}) }}
 
-# It answers before it has a master, too: whether there is a cluster is asked next.
+# A member responds even before it has a master. A later task checks whether a cluster exists.
 __elasticsearch_ready:
   url: "{{ __elasticsearch_urls[inventory_hostname] }}/_cluster/health?local=true"
   ca: "{{ __elasticsearch_pki }}/ca.crt"
@@ -184,7 +184,7 @@ __elasticsearch_ready:
   password: "{{ elasticsearch_admin_password }}"
   statuses: [200, 503]
 
-# Who may stop when: the members are asked, and the cluster's lock lies in etcd.
+# The restart guard queries the members and takes the cluster's lock in etcd.
 __elasticsearch_certificate:
   ca: "{{ __elasticsearch_pki }}/ca.crt"
   certificate: "{{ __elasticsearch_pki }}/elasticsearch.crt"

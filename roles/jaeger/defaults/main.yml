@@ -1,12 +1,12 @@
 ---
-# Port of its pages. Nobody gets an answer there without a certificate of the site.
+# Port of the web UI, which requires a client certificate from the site's CA.
 jaeger_port: "{{ lookup('holdfast.platform.port', 'jaeger', 'web') }}"
 
-# Members of Elasticsearch: `name` and `address` each. By default those of the site.
+# Elasticsearch members, each with `name` and `address`. Defaults to those of the site.
 jaeger_elasticsearch_members: "{{ lookup('holdfast.platform.hosts', 'elasticsearch') }}"
 
-# Further settings, as Jaeger has them for Elasticsearch, such as {max_span_age: 2160h} where traces are kept for long.
+# Additional settings for Jaeger's Elasticsearch backend, such as {max_span_age: 2160h} for a long trace retention.
 jaeger_elasticsearch_settings: {}
 
-# Where the program comes from; without it the controller brings it.
+# Mirror URL for the Jaeger binary. If empty, the controller uploads it.
 jaeger_mirror_url: ""

@@ -1,27 +1,27 @@
 ---
 argument_specs:
   main:
-    short_description: Show traces from where the site keeps them
+    short_description: Deploy the Jaeger UI for the site's traces
     description: The variables of defaults/main.yml, with their types.
     options:
       jaeger_port:
-        description: Port of its pages. Nobody gets an answer there without a certificate of the site.
+        description: Port of the web UI, which requires a client certificate from the site's CA.
         type: int
         default: 16686
       jaeger_elasticsearch_members:
-        description: 'Members of Elasticsearch: `name` and `address` each. By default those of the site.'
+        description: Elasticsearch members, each with `name` and `address`. Defaults to those of the site.
         type: list
         elements: dict
       jaeger_elasticsearch_settings:
-        description: 'Further settings, as Jaeger has them for Elasticsearch, such as {max_span_age: 2160h} where traces are
-          kept for long.'
+        description: 'Additional settings for Jaeger''s Elasticsearch backend, such as {max_span_age: 2160h} for a long trace
+          retention.'
         type: dict
         default: {}
       jaeger_mirror_url:
-        description: Where the program comes from; without it the controller brings it.
+        description: Mirror URL for the Jaeger binary. If empty, the controller uploads it.
         type: str
         default: ''
   verify:
-    short_description: Ask for the services that it knows
-    description: Reads only. Takes the variables of the entry point main.
+    short_description: Check that Jaeger can list the traced services
+    description: Read-only. Takes the variables of the entry point main.
     options: {}

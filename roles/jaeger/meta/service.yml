@@ -1,11 +1,11 @@
 ---
-# What the rest of the house knows of Jaeger, which shows traces. Collectors write them, and `logs` keeps them.
+# Service descriptor of Jaeger, the trace UI. Collectors write the traces, and `logs` manages their storage.
 tier: ops
 kind: stateless
 after: [base, logs]
 ports:
   web: {number: 16686}
-  grpc: {number: 16685, closed: true}      # on the host itself only
+  grpc: {number: 16685, closed: true}      # localhost only
 flows:
   - {from: [nginx, kong], to: web}
   - {from: jaeger, to: web}      # the guard probes the other members before a restart

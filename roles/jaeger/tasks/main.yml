@@ -1,10 +1,10 @@
 ---
-- name: Make its user
+- name: Create the jaeger user
   holdfast.platform.packages:
     names: []
     users: [jaeger]
 
-- name: Install the program
+- name: Install the Jaeger binary
   holdfast.platform.artifact:
     names: [jaeger]
     url: "{{ jaeger_mirror_url }}"

@@ -1,5 +1,5 @@
 ---
-- name: Ask for the services that it knows
+- name: Query Jaeger for the list of services
   holdfast.platform.host_health:
     units: ["{{ __jaeger_unit }}"]
-    urls: ["{{ __jaeger_ready | combine({'url': __jaeger_url ~ '/api/services', 'says': 'Jaeger does not reach Elasticsearch'}) }}"]
+    urls: ["{{ __jaeger_ready | combine({'url': __jaeger_url ~ '/api/services', 'says': 'Jaeger cannot reach Elasticsearch'}) }}"]

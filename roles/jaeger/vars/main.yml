@@ -17,13 +17,13 @@ __jaeger_files:
   /etc/holdfast/jaeger/password: {mode: "0640", group: jaeger, content: "{{ __jaeger_login.password }}"}
   /etc/systemd/system/holdfast-jaeger.service: {}
 
-# Who reads has no part in what is written: that is the collectors' work.
+# Jaeger only queries traces. The collectors write them.
 __jaeger_configuration:
   extensions:
     jaeger_storage: {backends: {site: {elasticsearch: "{{ __jaeger_elasticsearch | combine(jaeger_elasticsearch_settings, recursive=true) }}"}}}
     jaeger_query:
       storage: {traces: site}
-      enable_tracing: false      # of what people look at here
+      enable_tracing: false      # do not trace Jaeger's own queries
       grpc: {endpoint: "127.0.0.1:{{ lookup('holdfast.platform.port', 'jaeger', 'grpc') }}"}
       http:
         endpoint: "{{ __jaeger_url | urlsplit('netloc') }}"

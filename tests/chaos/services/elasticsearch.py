@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Elasticsearch: its client, who is master, what in sync means, and which documents each member has."""
+"""Chaos adapter for Elasticsearch: its client, master discovery, health, and the documents on each member."""
 
 from __future__ import annotations
 
@@ -19,9 +19,9 @@ from tests.chaos.services import Service
 from tests.lab.machine import LabError
 from tests.waiting import eventually
 
-#: What Holdfast promises when a zone is lost.
+#: The guaranteed limits for a zone failure.
 ZONE = Limits(gap=15.0)
-#: Sends a request to a member, and prints status and answer. Standard input: URL, user, password, method and body.
+#: Sends a request to a member, and prints the status and response. Standard input: URL, user, password, method, body.
 ASK = """
 import base64, json, ssl, sys, urllib.error, urllib.request
 url, user, password, method, body = json.load(sys.stdin)
@@ -35,7 +35,7 @@ except urllib.error.HTTPError as refused:
     answer = refused
 print(json.dumps([answer.status, json.loads(answer.read() or b"null")]))
 """
-#: What a search gives at most.
+#: Maximum number of results of a search.
 PAGE = 10_000
 
 
@@ -56,34 +56,34 @@ class Elasticsearch(Service):
 
     @cached_property
     def admin(self) -> tuple[str, str]:
-        """User and password of the administrator, as they were when somebody first asked."""
+        """The administrator's user and password, cached on first use."""
         user = self.lab.evaluated("lookup('holdfast.platform.user', 'elasticsearch/admin', 'holdfast')")
         return str(user), self.lab.secret("elasticsearch/admin")
 
     def request(self, source: str, host: str, login: tuple[str, str], path: str, **given: object) -> tuple[int, Any]:
-        """Status and answer that a member gives to a program on the host `source`. given: method (GET) and body.
+        """Send a request from the host `source` to a member, and return the status and the response.
 
-        Raises LabError without an answer.
+        given: method (default GET) and body. Raises LabError if there is no response.
         """
-        asked = [given.get("method", "GET"), given.get("body")]
-        stdin = json.dumps([f"https://{self.lab.address(host)}:9200{path}", *login, *asked])
-        status, answer = json.loads(self.lab.run(source, f"python3 -c {shlex.quote(ASK)}", stdin))
-        return status, answer
+        arguments = [given.get("method", "GET"), given.get("body")]
+        stdin = json.dumps([f"https://{self.lab.address(host)}:9200{path}", *login, *arguments])
+        status, response = json.loads(self.lab.run(source, f"python3 -c {shlex.quote(ASK)}", stdin))
+        return status, response
 
     def api(self, host: str, path: str, method: str = "GET", body: object = None) -> Any:
-        """What a member answers its administrator; None when it does not do what was asked."""
+        """Send a request as the administrator, and return the response, or None if it fails."""
         for _ in range(2):
             try:
-                status, answer = self.request(host, host, self.admin, path, method=method, body=body)
+                status, response = self.request(host, host, self.admin, path, method=method, body=body)
             except LabError:
                 return None
             if status != HTTPStatus.UNAUTHORIZED:
-                return answer if status in (HTTPStatus.OK, HTTPStatus.CREATED) else None
+                return response if status in (HTTPStatus.OK, HTTPStatus.CREATED) else None
             del self.admin  # a rotation has replaced it
         return None
 
-    def prepare(self, host: str, run: str) -> Mapping[str, Any]:  # noqa: ARG002 - Python is all that it needs
-        """Where each zone has a copy, two are left when one is lost."""
+    def prepare(self, host: str, run: str) -> Mapping[str, Any]:  # noqa: ARG002 - the client needs only Python
+        """Create an index with a shard copy in each zone, so that two survive a zone failure."""
         settings = {"number_of_shards": 1, "number_of_replicas": len(self.members) - 1}
         mappings = {"properties": {"number": {"type": "long"}}}
         self.api(self.members[0], f"/orders-chaos-{run}", "PUT", {"settings": settings, "mappings": mappings})
@@ -99,9 +99,9 @@ class Elasticsearch(Service):
 
     def leader(self) -> str:
         for host in self.members:
-            if found := self.api(host, "/_cat/master?format=json"):
-                return str(found[0]["node"])
-        raise LabError("no member says who is master")
+            if rows := self.api(host, "/_cat/master?format=json"):
+                return str(rows[0]["node"])
+        raise LabError("no member reports a master")
 
     def trouble(self) -> str:
         for host in self.members:
@@ -111,28 +111,28 @@ class Elasticsearch(Service):
             if health["number_of_nodes"] != len(self.members):
                 return f"{host} sees {health['number_of_nodes']} members"
             if health["status"] != "green":
-                return f"copies are missing: {health['status']}"
+                return f"shards are not active: {health['status']}"
         block = "index.blocks.read_only_allow_delete"
         indices = self.api(self.members[0], f"/_all/_settings/{block}?flat_settings=true") or {}
-        shut = sorted(name for name, index in indices.items() if block in index["settings"])
-        return f"a disk is full, and {', '.join(shut)} can only be read" if shut else ""
+        read_only = sorted(name for name, index in indices.items() if block in index["settings"])
+        return f"a disk is full, and {', '.join(read_only)} is read-only" if read_only else ""
 
     def present(self, run: str) -> Mapping[str, Sequence[int]]:
-        """What the copy of each member has."""
+        """Return the documents in each member's shard copy."""
         index = f"/orders-chaos-{run}"
         self.api(self.members[0], f"{index}/_refresh", "POST")
         return {host: self._numbers(host, index) for host in self.members}
 
     def _numbers(self, host: str, index: str) -> list[int]:
-        found: list[int] = []
+        numbers: list[int] = []
         while True:
-            after = {"search_after": [found[-1]]} if found else {}
+            after = {"search_after": [numbers[-1]]} if numbers else {}
             query = {"size": PAGE, "_source": False, "sort": [{"number": "asc"}], **after}
-            said = self.api(host, f"{index}/_search?preference=_only_local", "POST", query)
-            hits = [int(hit["_id"]) for hit in said["hits"]["hits"]]
-            found += hits
+            response = self.api(host, f"{index}/_search?preference=_only_local", "POST", query)
+            hits = [int(hit["_id"]) for hit in response["hits"]["hits"]]
+            numbers += hits
             if len(hits) < PAGE:
-                return found
+                return numbers
 
 
 class ControllerRestart(faults.ControllerRestart):
@@ -143,9 +143,9 @@ class ControllerRestart(faults.ControllerRestart):
 
 
 class FloodStage(faults.FullDisk):
-    """Elasticsearch looks every 30 s how full disks are, and lets indices on a disk that is 95 % full only be read."""
+    """Elasticsearch checks disk usage every 30 s, and makes indices read-only on a disk that is 95% full."""
 
-    what = "the disk of the master is fuller than its flood-stage watermark"
+    what = "the master's disk exceeds the flood-stage watermark"
     limits = Limits(gap=None)
     hold_most = 0.0
     unit = "elasticsearch"
@@ -158,7 +158,7 @@ class FloodStage(faults.FullDisk):
             self.victims[0],
             f"data={self.data}; {fill}; fallocate -l $((${{free%K}} - ${{size%K}} * 3 / 100))K $data/filler",
         )
-        eventually(lambda: "full" in self.service.trouble(), 120, "indices can only be read")
+        eventually(lambda: "full" in self.service.trouble(), 120, "indices are read-only")
 
 
 SERVICE = Elasticsearch

@@ -1,9 +1,9 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What writes to Elasticsearch: a document for each number, which two members have to have, with the standard library.
+"""Elasticsearch writer that uses only the standard library. Two members must store the document of each number.
 
-Runs on a host of the site, beside tests/chaos/writer.py; what it is told comes from services/elasticsearch.py.
+Runs on a site host next to tests/chaos/writer.py, with settings from services/elasticsearch.py.
 """
 
 from __future__ import annotations
@@ -19,21 +19,21 @@ from http import HTTPStatus
 from pathlib import Path
 from typing import Any
 
-#: What a member answers that has not written: the login is wrong, or too few copies of the shard are there.
+#: Statuses that guarantee that nothing was written: authentication or authorization failed.
 REFUSALS = (HTTPStatus.UNAUTHORIZED, HTTPStatus.FORBIDDEN)
 
 
 class RefusedError(Exception):
-    """The member answered that it does not do it."""
+    """The member rejected the request."""
 
 
 class Client:
     """A connection to any of the members.
 
-    settings: hosts, port, ca, timeout, index, and credentials: a file with user and password, or with an API key, read
-    anew for each connection, or what it would have. With lifetime, the least and the most seconds, it connects anew
-    after some time between them, as the connections of a pool do. With reads, it finds again what it has stored; with
-    searches, it stores nothing, and searches.
+    settings: hosts, port, ca, timeout, index and credentials. credentials is a user and password or an API key, either
+    inline or as the path of a file that is reread for each connection. lifetime (minimum and maximum seconds) makes the
+    client reconnect after a random time, like a connection pool. reads makes it read back each document, and searches
+    makes it search instead of writing.
     """
 
     def __init__(self, settings: dict[str, Any]) -> None:
@@ -41,13 +41,13 @@ class Client:
         self.open()
 
     def open(self) -> None:
-        """Connect to the first member that lets one in."""
-        given = self.settings["credentials"]
-        said = json.loads(Path(given).read_text(encoding="utf-8")) if isinstance(given, str) else given
-        if "encoded" in said:
-            login = f"ApiKey {said['encoded']}"
+        """Connect to the first member that responds."""
+        source = self.settings["credentials"]
+        credentials = json.loads(Path(source).read_text(encoding="utf-8")) if isinstance(source, str) else source
+        if "encoded" in credentials:
+            login = f"ApiKey {credentials['encoded']}"
         else:
-            login = "Basic " + base64.b64encode(f"{said['user']}:{said['password']}".encode()).decode()
+            login = "Basic " + base64.b64encode(f"{credentials['user']}:{credentials['password']}".encode()).decode()
         self.headers = {"Authorization": login, "Content-Type": "application/json"}
         lifetime = self.settings.get("lifetime")
         self.until = time.monotonic() + random.uniform(*lifetime) if lifetime else math.inf  # noqa: S311
@@ -58,7 +58,7 @@ class Client:
                 host, self.settings["port"], timeout=self.settings["timeout"], context=tls
             )
             try:
-                # A busy member may give up the connection that its client takes for made: it counts with an answer.
+                # A busy member may drop a connection that looks established, so wait for a response.
                 self.connection.request("HEAD", f"/{self.settings['index']}", headers=self.headers)
                 self.connection.getresponse().read()
             except (OSError, http.client.HTTPException) as error:
@@ -69,7 +69,7 @@ class Client:
         raise OSError("; ".join(reasons))
 
     def write(self, number: int) -> None:
-        """Store one number; returns when two members have it. One that is there already is an error."""
+        """Index one number and return once two members have it. A duplicate is an error."""
         if time.monotonic() > self.until:
             self.close()
             self.open()
@@ -77,34 +77,34 @@ class Client:
             self.search()
             return
         seconds = self.settings["timeout"]
-        where = f"/{self.settings['index']}/_create/{number}?wait_for_active_shards=2&timeout={seconds}s"
-        self.connection.request("PUT", where, json.dumps({"number": number}), self.headers)
-        answer = self.connection.getresponse()
-        said = answer.read().decode(errors="replace")
-        if answer.status in REFUSALS:
-            raise RefusedError(f"{answer.status}: {said[:300]}")
-        if answer.status != HTTPStatus.CREATED or json.loads(said)["_shards"]["successful"] < 2:  # noqa: PLR2004
-            raise OSError(f"{answer.status}: {said[:300]}")
+        endpoint = f"/{self.settings['index']}/_create/{number}?wait_for_active_shards=2&timeout={seconds}s"
+        self.connection.request("PUT", endpoint, json.dumps({"number": number}), self.headers)
+        response = self.connection.getresponse()
+        body = response.read().decode(errors="replace")
+        if response.status in REFUSALS:
+            raise RefusedError(f"{response.status}: {body[:300]}")
+        if response.status != HTTPStatus.CREATED or json.loads(body)["_shards"]["successful"] < 2:  # noqa: PLR2004
+            raise OSError(f"{response.status}: {body[:300]}")
         if self.settings.get("reads"):
             self.connection.request("GET", f"/{self.settings['index']}/_doc/{number}", headers=self.headers)
-            answer = self.connection.getresponse()
-            said = answer.read().decode(errors="replace")
-            if answer.status != HTTPStatus.OK:
-                raise OSError(f"{answer.status}: {said[:300]}")
+            response = self.connection.getresponse()
+            body = response.read().decode(errors="replace")
+            if response.status != HTTPStatus.OK:
+                raise OSError(f"{response.status}: {body[:300]}")
 
     def search(self) -> None:
-        """Search all documents; returns when all shards have answered."""
-        where = f"/{self.settings['index']}/_search?size=1&allow_partial_search_results=false"
-        self.connection.request("GET", where, headers=self.headers)
-        answer = self.connection.getresponse()
-        said = answer.read().decode(errors="replace")
-        if answer.status != HTTPStatus.OK:
-            raise OSError(f"{answer.status}: {said[:300]}")
+        """Search all documents and return once all shards have responded."""
+        endpoint = f"/{self.settings['index']}/_search?size=1&allow_partial_search_results=false"
+        self.connection.request("GET", endpoint, headers=self.headers)
+        response = self.connection.getresponse()
+        body = response.read().decode(errors="replace")
+        if response.status != HTTPStatus.OK:
+            raise OSError(f"{response.status}: {body[:300]}")
 
     def refused(self, error: Exception) -> bool:
-        """Whether the document has certainly not been stored."""
+        """Whether the document was definitely not stored."""
         return isinstance(error, RefusedError)
 
     def close(self) -> None:
-        """End the connection."""
+        """Close the connection."""
         self.connection.close()

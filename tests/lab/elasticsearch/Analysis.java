@@ -23,7 +23,7 @@ import org.elasticsearch.indices.analysis.AnalysisModule.AnalysisProvider;
 import org.elasticsearch.plugins.AnalysisPlugin;
 import org.elasticsearch.plugins.Plugin;
 
-/** Lab only: what the index of users is analysed with. The full distribution has it in its module analysis-common. */
+/** Lab only: the text analysis that the security index needs. The full distribution provides it in analysis-common. */
 public final class Analysis extends Plugin implements AnalysisPlugin {
     @Override
     public Map<String, AnalysisProvider<TokenFilterFactory>> getTokenFilters() {

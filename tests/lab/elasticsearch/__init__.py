@@ -1,11 +1,11 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""An Elasticsearch for the lab: the reduced server that its vendor publishes for tests, packaged as the full one is.
+"""Elasticsearch for the lab: the vendor's reduced test server, packaged like the full distribution.
 
-Hosts install `elasticsearch` from a signed repository, with the paths, the user and the unit of the vendor's package.
-What only a lab needs is in the package, and nowhere else: `limits.c` reports more open files than this machine allows,
-and `Analysis.java` has the three pieces of text analysis that users are stored with and the reduced server lacks.
+Hosts install `elasticsearch` from a signed repository, with the paths, user and unit of the vendor's package. All lab
+workarounds are in this package: `limits.c` reports a higher open file limit than this machine allows, and
+`Analysis.java` adds the three text analysis components that the security index needs and the reduced server lacks.
 """
 
 from __future__ import annotations
@@ -23,7 +23,7 @@ VERSION = "8.19.21"
 ARTIFACT = f"org.elasticsearch.distribution.integ-test-zip:elasticsearch:{VERSION}:zip"
 HERE = Path(__file__).parent
 REPOSITORY = "elasticsearch"
-"""Below the mirror, which the package cache publishes."""
+"""The directory under the mirror, which the package cache serves."""
 ARCHITECTURES = ("amd64", "arm64")
 PROGRAMS = {
     "mvn": "maven",
@@ -35,11 +35,11 @@ PROGRAMS = {
 
 
 def ensure() -> Path:
-    """The repository's directory, made when this machine has none of these sources. Raises LabError."""
+    """Return the repository directory, building it if it does not match these sources. Raises LabError."""
     digest = hashlib.sha256(b"".join(file.read_bytes() for file in sorted(HERE.iterdir()) if file.is_file()))
-    target, mark = MIRROR / REPOSITORY, digest.hexdigest()
+    target, checksum = MIRROR / REPOSITORY, digest.hexdigest()
     with machine.locked(machine.STATE / "elasticsearch", "the package of Elasticsearch"):
-        if (target / "mark").is_file() and (target / "mark").read_text() == mark:
+        if (target / "mark").is_file() and (target / "mark").read_text() == checksum:
             return target
         machine.require(PROGRAMS)
         machine.say(f"packaging Elasticsearch {VERSION} for the lab (a minute, once per machine)")
@@ -51,26 +51,28 @@ def ensure() -> Path:
             repository.mkdir()
             _package(work, repository)
             publish(work, repository)
-            (repository / "mark").write_text(mark)
+            (repository / "mark").write_text(checksum)
             shutil.rmtree(target, ignore_errors=True)
             repository.rename(target)
     return target
 
 
 def _package(work: Path, repository: Path) -> None:
-    """Build the package out of the published archive and the files beside this one."""
+    """Build the package from the published archive and the files in this directory."""
     machine.run(["mvn", "-q", "-B", "dependency:copy", f"-Dartifact={ARTIFACT}", f"-DoutputDirectory={work}"])
     (archive,) = work.glob("*.zip")
     with zipfile.ZipFile(archive) as opened:
         opened.extractall(work)
     root = work / "root"
-    home, etc, units = (root / place for place in ("usr/share/elasticsearch", "etc", "usr/lib/systemd/system"))
+    home, etc, units = (
+        root / subdirectory for subdirectory in ("usr/share/elasticsearch", "etc", "usr/lib/systemd/system")
+    )
     home.parent.mkdir(parents=True)
     (work / f"elasticsearch-{VERSION}").rename(home)
     shutil.copy(HERE / "systemd-entrypoint", home / "bin")
-    for program in (home / "bin").iterdir():
-        program.chmod(0o755)
-    # As the vendor's package has it, so that people's own calls of these programs find their way.
+    for script in (home / "bin").iterdir():
+        script.chmod(0o755)
+    # As in the vendor's package, so that the tools find their configuration when run manually.
     environment = home / "bin/elasticsearch-env"
     before, rest = environment.read_text().split("set -e -o pipefail\n", 1)
     environment.write_text(f"{before}set -e -o pipefail\n\nsource /etc/default/elasticsearch\n{rest}")
@@ -105,7 +107,7 @@ def _plugin(work: Path, home: Path) -> None:
 
 
 def publish(work: Path, repository: Path) -> None:
-    """Make a repository of it: lists, and a signature by a key that nobody has afterwards."""
+    """Create an apt repository: package indexes, signed with a throwaway key."""
     keys = work / "keys"
     keys.mkdir(mode=0o700)
     gpg = ["gpg", "--homedir", str(keys), "--batch", "--quiet", "--yes", "--passphrase", ""]
@@ -127,5 +129,5 @@ def publish(work: Path, repository: Path) -> None:
 
 
 def _now() -> str:
-    """Return the time as apt reads it."""
+    """Return the current time in apt's date format."""
     return machine.run(["date", "--utc", "--rfc-email"]).strip().replace("+0000", "UTC")

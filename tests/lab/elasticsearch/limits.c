@@ -2,8 +2,8 @@
  * GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
  * SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Lab only: Elasticsearch does not start below 65,535 open files, and a lab's machine may allow fewer. It is told that
- * there are as many; a test does not open them. */
+ * Lab only: Elasticsearch requires a limit of 65,535 open files, and a lab machine may allow fewer. This shim reports
+ * the required limit; tests never open that many. */
 #define _GNU_SOURCE
 #include <dlfcn.h>
 #include <sys/resource.h>

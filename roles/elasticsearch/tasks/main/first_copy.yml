@@ -1,6 +1,6 @@
 ---
-# The timer waits for the next full hour.
-- name: Make a copy where there is none
+# The timer would not run until the next full hour.
+- name: Take a snapshot in repositories that have none
   holdfast.platform.elasticsearch_copies:
     state: begun
   module_defaults:

@@ -1,5 +1,5 @@
 ---
-# A new member gets the version of the others. Replicas never move to an older member, so a newer one would leave new indices without replicas.
+# A new member gets the cluster's version. Replicas are never allocated to an older member, so a newer one would leave new indices without replicas.
 - name: Read the version of the members outside this run
   holdfast.platform.packages:
     names: [elasticsearch]
@@ -13,14 +13,14 @@
   failed_when: false
   register: __elasticsearch_outside
 
-- name: Install the version that the cluster has
+- name: Install the cluster's version
   vars:
     __elasticsearch_reports: >-
       {{ ansible_play_hosts | map('extract', hostvars, '__elasticsearch_host') + __elasticsearch_outside.results | default([]) }}
     __elasticsearch_versions: "{{ __elasticsearch_reports | map(attribute='versions.elasticsearch', default='') | select | unique }}"
     __elasticsearch_silent: >-
       {{ __elasticsearch_outside.results | default([]) | rejectattr('skip_reason', 'defined') | rejectattr('versions', 'defined') | map(attribute='item') }}
-    # In the middle of an upgrade, the newest one.
+    # During an upgrade, use the newest member's version.
     __elasticsearch_package: >-
       {{ 'elasticsearch=' ~ (__elasticsearch_versions | map('regex_findall', '[0-9]+') | map('map', 'int') | map('list')
          | zip(__elasticsearch_versions) | max | last) if __elasticsearch_versions else 'elasticsearch' }}

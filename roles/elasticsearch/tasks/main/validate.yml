@@ -1,14 +1,14 @@
 ---
-- name: Refuse variables that cannot give a working cluster
+- name: Reject invalid variables
   ansible.builtin.assert:
     that: __elasticsearch_problems | length == 0
     fail_msg: "{{ __elasticsearch_problems | join('; ') }}"
     quiet: true
-  # Evaluating the objects reads their files and checks them, before a host changes.
+  # Evaluating the objects reads and validates their files before any host changes.
   when: __elasticsearch_objects | to_json | length > 0
   run_once: true
   vars:
-    # A member without a list of its own has the default roles.
+    # A member that does not set elasticsearch_node_roles has the default roles.
     __elasticsearch_all_roles: >-
       {{ __elasticsearch_own_roles.values() | map('holdfast.platform.listed') | flatten
       + (['master', 'data'] if __elasticsearch_own_roles | length < __elasticsearch_names | length else []) }}
