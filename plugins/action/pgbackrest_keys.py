@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Let pgBackRest repositories be opened by the passphrases of today: the controller's half, which knows them."""
+"""Controller side of pgbackrest_keys, which reads the current repository passphrases."""
 
 from __future__ import annotations
 
@@ -27,12 +27,12 @@ class ActionModule(ActionBase):
     """Action `holdfast.platform.pgbackrest_keys`."""
 
     def run(self, tmp: str | None = None, task_vars: dict[str, Any] | None = None) -> dict[str, Any]:
-        """Hand the passphrases to the host."""
+        """Run the module on the host with the passphrases."""
         result: dict[str, Any] = super().run(tmp, task_vars)
         _, arguments = self.validate_argument_spec(ARGUMENTS)
         try:
             payload = passphrases(open_store(task_vars or {}, self._templar, self._loader), SERVICE)
         except SecretsError as error:
             raise AnsibleActionFail(str(error)) from error
-        done = self._execute_module(module_args={**arguments, "payload": payload}, task_vars=task_vars)
-        return {**result, **done}
+        module_result = self._execute_module(module_args={**arguments, "payload": payload}, task_vars=task_vars)
+        return {**result, **module_result}

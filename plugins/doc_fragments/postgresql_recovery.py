@@ -6,7 +6,7 @@ from __future__ import annotations
 
 
 class ModuleDocFragment:
-    """The options of every module that recovers a server out of the repositories."""
+    """Options shared by the modules that recover a server from the backup repositories."""
 
     DOCUMENTATION = r"""
 requirements:
@@ -14,23 +14,23 @@ requirements:
   - psycopg2 on the host
 options:
   stanza:
-    description: The cluster's name in the repositories.
+    description: The pgBackRest stanza, which is the cluster's name in the repositories.
     type: str
     required: true
   bin_dir:
-    description: Directory of PostgreSQL's programs.
+    description: Directory of the PostgreSQL binaries.
     type: path
     required: true
   data_dir:
-    description: Directory of the data. What it holds is replaced.
+    description: Data directory. Its contents are replaced.
     type: path
     required: true
   parameters:
-    description: Today's server parameters.
+    description: Current server parameters.
     type: dict
     default: {}
   timeout:
-    description: Seconds that one long part may take.
+    description: Timeout in seconds for each long-running step.
     type: int
     default: 14400
 """

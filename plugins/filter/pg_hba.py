@@ -7,11 +7,11 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 name: pg_hba
-short_description: Write the lines of pg_hba.conf
+short_description: Render the lines of pg_hba.conf
 version_added: 0.1.0
 description:
-  - Turns a list of rules into aligned lines, one for each source, in the order given.
-  - Refuses what would let a password or a session go over the network in the clear.
+  - Converts a list of rules into aligned lines, one per source, in input order.
+  - Rejects rules that would send a password or a session over the network unencrypted.
 options:
   _input:
     description:
@@ -43,7 +43,7 @@ EXAMPLES = r"""
 
 RETURN = r"""
 _value:
-  description: The lines.
+  description: The lines of C(pg_hba.conf).
   type: list
   elements: str
 """
@@ -57,7 +57,7 @@ from ansible_collections.holdfast.platform.plugins.plugin_utils._services import
 
 
 def pg_hba(rules: Any) -> list[str]:
-    """Write the lines; see DOCUMENTATION."""
+    """Render the lines of pg_hba.conf; see DOCUMENTATION."""
     try:
         return services_pg_hba.lines(rules)
     except ValueError as error:
@@ -65,8 +65,8 @@ def pg_hba(rules: Any) -> list[str]:
 
 
 class FilterModule:
-    """Filters of this file."""
+    """The filters in this file."""
 
     def filters(self) -> dict[str, Callable[..., Any]]:
-        """Return them by name."""
+        """Return the filters by name."""
         return {"pg_hba": pg_hba}

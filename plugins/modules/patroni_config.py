@@ -8,64 +8,64 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: patroni_config
-short_description: Reconcile all of Patroni's dynamic configuration, and carry out the restarts that it needs
+short_description: Reconcile Patroni's dynamic configuration and perform the required restarts
 version_added: 0.1.0
 description:
-  - Compares the dynamic configuration of a Patroni cluster with the wanted one and writes all differences in one
+  - Compares the dynamic configuration of a Patroni cluster with the desired one and writes all differences in one
     request.
-  - What is declared is authoritative. A key that is no longer declared is removed. Others own the keys V(pause) and
-    V(standby_cluster), and every replication slot below V(slots); those stay unless they are declared, and are removed
-    when they are declared as V(null).
-  - Two spellings of one value are no difference (V(on) and V(true), V(256MB) and V(262144kB), V(10) and V("10")).
-  - After a change it waits until every member that answers shows the new configuration.
-  - With O(guard), members that wait for a restart of PostgreSQL are restarted through Patroni, one at a time, each
-    under guard and in sync again before the next. Standbys go first, and the leader after a switchover, unless a limit
-    is lowered that a standby can't have smaller than its primary; then the leader goes first, in its place. Patroni's
-    own reports decide who waits, so that the next run finishes what a dead one began.
-  - Refuses what Patroni would silently drop or adjust, and secrets, before anything is written.
-  - In check mode, when nothing runs at any of the addresses, it reports everything as a change.
-  - Ask it from any one host that may reach the REST interface, with C(run_once).
+  - The declaration is authoritative, so undeclared keys are removed. The keys V(pause) and V(standby_cluster) and the
+    replication slots under V(slots) are managed externally. They are preserved unless declared, and removed if
+    declared as V(null).
+  - Equivalent spellings of a value are not a change (V(on) and V(true), V(256MB) and V(262144kB), V(10) and V("10")).
+  - After a change, waits until every reachable member reports the new configuration.
+  - With O(guard), performs a guarded rolling restart through Patroni of the members with a pending PostgreSQL restart.
+    Each member must be back in sync before the next restarts. Standbys restart first, then the leader after a
+    switchover. If a limit is lowered that must not be lower on a standby than on its primary, the leader restarts
+    first, without a switchover. Pending restarts are read from Patroni, so the next run completes an interrupted one.
+  - Before writing anything, rejects secrets and any setting that Patroni would silently drop or adjust.
+  - In check mode, if nothing is running at any of the addresses, reports the entire configuration as a change.
+  - Run it with C(run_once) on any host that can reach the REST API.
 extends_documentation_fragment:
   - holdfast.platform.guard
 options:
   urls:
     description:
-      - Addresses of the members' REST interfaces, V(https://<address>:<port>). The first that answers is asked.
+      - URLs of the members' REST APIs, V(https://<address>:<port>). The first member that responds is used.
     type: list
     elements: str
     required: true
     aliases: [url]
   config:
-    description: The wanted dynamic configuration, complete.
+    description: The complete desired dynamic configuration.
     type: dict
     required: true
   ca_path:
     description:
-      - File on the host with the certificate authorities that sign the members' certificates. Default is the system's.
+      - File on the host with the CA certificates that sign the members' certificates. Defaults to the system CAs.
     type: path
   username:
-    description: User of the REST interface.
+    description: User name for the REST API.
     type: str
   password:
-    description: Password of the REST interface.
+    description: Password for the REST API.
     type: str
   client_cert:
-    description: Client certificate, where the REST interface asks for one.
+    description: Client certificate, if the REST API requires one.
     type: path
   client_key:
-    description: Key of the client certificate.
+    description: Private key of the client certificate.
     type: path
   timeout:
-    description: Seconds in which a member must answer. Check mode asks each member once.
+    description: Seconds to wait for a member to respond. Check mode tries each member once.
     type: int
     default: 30
 attributes:
   check_mode:
     support: full
-    description: Tells what would change without writing, and warns when the guard would refuse restarts as things are.
+    description: Reports changes without writing them, and warns if the guard would currently refuse the restarts.
   diff_mode:
     support: full
-    description: Shows the whole configuration before and after as YAML.
+    description: Shows the complete configuration before and after, as YAML.
 author:
   - Holdfast founders (@holdfast)
 """
@@ -92,35 +92,35 @@ EXAMPLES = r"""
 
 RETURN = r"""
 restart_required:
-  description: Names of the members that waited for a restart of PostgreSQL.
+  description: Names of the members that had a pending PostgreSQL restart.
   returned: success
   type: list
   elements: str
   sample: [data-a1, data-b1]
 restarts:
-  description: Switchovers and restarts in their order; in check mode, who would be restarted.
+  description: The switchovers and restarts, in order. In check mode, the members that would be restarted.
   returned: success
   type: list
   elements: str
   sample: [restart data-b1, restart data-c1, switch over from data-a1 to data-b1, restart data-a1]
 restart:
-  description: The parameters among this run's changes that only a restart applies.
+  description: The parameters changed by this run that require a restart.
   returned: success
   type: dict
   contains:
     order:
       description:
-        - V(none); V(any); V(standbys_first) because a limit is raised; V(primary_first) because one is lowered;
-          V(mixed) for both, which is standbys, then the primary, then standbys again.
+        - The restart order. V(none); V(any); V(standbys_first) if a limit is raised; V(primary_first) if one is
+          lowered; V(mixed) for both, which restarts the standbys, then the primary, then the standbys again.
       type: str
       returned: success
     raised:
-      description: Limits that are raised and that a standby must have before its primary.
+      description: Raised limits, which the standbys must apply before the primary.
       type: list
       elements: str
       returned: success
     lowered:
-      description: Limits that are lowered, which the primary must have before a standby.
+      description: Lowered limits, which the primary must apply before the standbys.
       type: list
       elements: str
       returned: success
@@ -130,7 +130,7 @@ restart:
       elements: str
       returned: success
 url:
-  description: The member that was asked; null when nothing runs yet (check mode).
+  description: URL of the member that was queried; null if no member is running yet (check mode).
   returned: success
   type: str
 """
@@ -157,25 +157,25 @@ from ansible_collections.holdfast.platform.plugins.module_utils._postgresql.patr
     UnavailableError,
 )
 
-#: Seconds until a member that was restarted has to be in sync.
+#: Seconds to wait for a restarted member to be back in sync.
 IN_SYNC = 180
 
 
-def restart(given: Mapping[str, Any], waiting: Sequence[str]) -> list[str]:
-    """Carry out restarts, when there are any to carry out. Raises guard.Refused or Failed."""
+def restart(options: Mapping[str, Any], waiting: Sequence[str]) -> list[str]:
+    """Perform the pending restarts, if any. Raises guard.Refused or Failed."""
     if not waiting:
         return []
-    adapter = guard.made(given)
-    return patroni_restart.carry_out(adapter, lambda name: guard_options.lock({**given, "name": name}), IN_SYNC)
+    adapter = guard.made(options)
+    return patroni_restart.carry_out(adapter, lambda name: guard_options.lock({**options, "name": name}), IN_SYNC)
 
 
-def foresee(module: AnsibleModule, given: Mapping[str, Any], outcome: Outcome) -> list[str]:
-    """Tell which restarts there would be, and warn when the guard would refuse the first of them as things are."""
+def foresee(module: AnsibleModule, options: Mapping[str, Any], outcome: Outcome) -> list[str]:
+    """Return the restarts that would happen, and warn if the guard would currently refuse the first one."""
     if outcome.url is None or not (outcome.restart or outcome.restart_required):
         return []
-    state = guard.made(given).load()
+    state = guard.made(options).load()
     members = outcome.restart_required or sorted(state.members)
-    guard_options.foresee(module, given, patroni_restart.due(state) or patroni_restart.first(state, outcome.restart))
+    guard_options.foresee(module, options, patroni_restart.due(state) or patroni_restart.first(state, outcome.restart))
     return [f"restart {name}" for name in members]
 
 
@@ -207,19 +207,19 @@ def main() -> None:
                 foresee(module, guard, outcome) if module.check_mode else restart(guard, outcome.restart_required)
             )
     except cluster_guard.Refused as refusal:
-        refusals.fail(module, "postgresql", refusal, "a member waits for a restart")
+        refusals.fail(module, "postgresql", refusal, "a member has a pending restart")
     except Failed as error:
-        module.fail_json(msg=f"restarts could not be carried out: {error}")
+        module.fail_json(msg=f"the rolling restart failed: {error}")
     except patroni.ConfigError as error:
         module.fail_json(msg=f"config: {error}")
     except ValueError as error:
         module.fail_json(msg=str(error))
     except UnavailableError as error:
-        module.fail_json(msg=f"no member of the cluster answers: {error}")
+        module.fail_json(msg=f"no cluster member responds: {error}")
     except (AbsentError, FailedError, NotConvergedError) as error:
         module.fail_json(msg=f"the dynamic configuration could not be reconciled: {error}")
     if outcome.url is None:
-        module.warn("nothing runs at any of the addresses yet; the whole configuration is reported as a change")
+        module.warn("nothing is running at any of the addresses yet; the entire configuration is reported as a change")
     result = {
         "changed": bool(outcome.plan.changes or restarts),
         "restarts": restarts,

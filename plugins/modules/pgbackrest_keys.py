@@ -7,28 +7,29 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: pgbackrest_keys
-short_description: Let pgBackRest repositories be opened by the passphrases of today
+short_description: Rotate the passphrase of pgBackRest repositories
 version_added: 0.1.0
 author:
   - Holdfast founders (@holdfast)
 description:
-  - One phase of the rotation of the passphrase with which the copies of PostgreSQL are encrypted. Which passphrases
-    have to open the repositories, and which must not, follows from the versions of the secret C(postgresql/backup).
-  - The leader, which makes the copies, sees to it in every phase but C(verified), since a copy that began before
-    could have written the passphrase of its time. In C(verified) every member tries. It fails when a passphrase that
-    should open a repository does not, or when the one that is given up still does.
-  - It waits until the member makes no copy.
-  - The keys that data are encrypted with lie in what the passphrase encrypts, and stay.
+  - Performs one phase of the rotation of the passphrase that encrypts PostgreSQL backups. The versions of the secret
+    C(postgresql/backup) determine which passphrases must decrypt the repositories and which must not.
+  - The leader, which takes the backups, updates the repositories in every phase except C(verified), because a backup
+    that started earlier may have written the passphrase it started with. In C(verified), every member tests the
+    passphrases. The module fails if a required passphrase does not decrypt a repository, or if the retired one still
+    does.
+  - Waits for any running backup on the member to finish.
+  - The data encryption keys are stored in the files that the passphrase encrypts, and do not change.
 attributes:
   check_mode:
     support: full
-    description: Only reads.
+    description: Only reads the repositories.
   diff_mode:
     support: none
-    description: There is nothing to show but passphrases.
+    description: A diff would contain only passphrases.
 options:
   settings:
-    description: The file with the settings of the program that makes copies, on the host.
+    description: Path of the backup script's settings file on the host.
     type: path
     required: true
   phase:
@@ -37,18 +38,18 @@ options:
     choices: [added, verified, switched, drained, retired]
     required: true
   timeout:
-    description: Seconds to wait for a copy that is being made.
+    description: Seconds to wait for a running backup.
     type: int
     default: 600
   payload:
-    description: Private. What the controller's half of this module asks of the host's half.
+    description: Internal. Data that the action plugin passes to the module.
     type: dict
 seealso:
   - module: holdfast.platform.restic_keys
 """
 
 EXAMPLES = r"""
-- name: Let the repositories be opened by the passphrases of today
+- name: Make the repositories accept the current passphrases
   holdfast.platform.pgbackrest_keys:
     settings: /etc/holdfast/postgresql/backup.json
     phase: added
@@ -56,7 +57,7 @@ EXAMPLES = r"""
 
 RETURN = r"""
 leader:
-  description: Whether the member leads.
+  description: Whether the member is the leader.
   type: bool
   returned: success
 """
@@ -85,37 +86,37 @@ def main() -> None:
         },
         supports_check_mode=True,
     )
-    given = module.params
-    if given["payload"] is None:
-        module.fail_json(msg="this module is called by its action plugin only")
-    accepted, refused = given["payload"]["accepted"], given["payload"]["refused"]
+    params = module.params
+    if params["payload"] is None:
+        module.fail_json(msg="this module can only be called through its action plugin")
+    accepted, refused = params["payload"]["accepted"], params["payload"]["refused"]
     passphrases = keys.Passphrases(accepted[0], "".join(accepted[1:2]), "".join(refused))
-    verified, check = given["phase"] == "verified", module.check_mode
+    verified, check = params["phase"] == "verified", module.check_mode
     leader = False
 
-    def tend(repository: keys.Repository) -> tuple[bool, list[str]]:
-        """Do what the phase wants; whether anything was changed, and what is wrong afterwards."""
+    def apply_phase(repository: keys.Repository) -> tuple[bool, list[str]]:
+        """Apply the phase to one repository; return whether it changed, and the remaining problems."""
         try:
             if verified:
                 return False, [] if check else list(keys.closed(repository, passphrases))
-            # What is written is read back.
+            # Every write is read back.
             changed = leader and keys.ensure(repository, passphrases, check=check)
             return changed, list(keys.still_open(repository, passphrases)) if leader and not check else []
         except Failed as failure:
             return False, [str(failure)]
 
-    done: list[tuple[bool, list[str]]] = []
+    results: list[tuple[bool, list[str]]] = []
     try:
-        settings = json.loads(Path(given["settings"]).read_text(encoding="utf-8"))
-        with keys.no_copy_is_made(given["timeout"]):
+        settings = json.loads(Path(params["settings"]).read_text(encoding="utf-8"))
+        with keys.no_copy_is_made(params["timeout"]):
             leader = keys.leads(settings["socket"], settings["port"])
             repositories = [keys.Repository(store, settings["stanza"]) for store in settings["stores"]]
-            with ThreadPoolExecutor() as pool:  # a program of its own for each file and passphrase
-                done = list(pool.map(tend, repositories))
+            with ThreadPoolExecutor() as pool:  # each file and passphrase needs a separate process
+                results = list(pool.map(apply_phase, repositories))
     except (Failed, OSError, ValueError, LookupError) as error:
         module.fail_json(msg=f"pgBackRest: {error}")
-    changed = any(one for one, _ in done)
-    if problems := [problem for _, found in done for problem in found]:
+    changed = any(one for one, _ in results)
+    if problems := [problem for _, errors in results for problem in errors]:
         module.fail_json(msg=f"pgBackRest: {'; '.join(problems)}", changed=changed)
     module.exit_json(changed=changed, leader=leader)
 

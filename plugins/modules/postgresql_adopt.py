@@ -8,35 +8,35 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: postgresql_adopt
-short_description: Let a new PostgreSQL cluster begin with the data of a server that was there before
+short_description: Bootstrap a PostgreSQL cluster from the data of an existing server
 version_added: 0.1.0
 author:
   - Holdfast founders (@holdfast)
 description:
-  - For a host that is no member yet, before its Patroni starts.
-  - On the host that O(adopt) names, the server is stopped, and the first member begins with a copy of its data. The
-    data themselves stay where they are, and the server starts by hand only. If anything fails before the member leads,
-    the server runs again as before.
-  - What speaks against it is found before the server stops, and told at once, such as libraries that
-    O(parameters) lacks, tablespaces, or a disk that is too small for the copy.
-  - Settings of the server that O(parameters) does not have go along.
-  - On other hosts with such a server nothing is founded beside it, until O(give_up) names it. Then it is stopped, and
-    its data stay.
+  - Run it on a host that is not a member yet, before Patroni starts.
+  - On the host named in O(adopt), stops the existing server and starts the first member from a clone of its data
+    directory. The original data stays in place, and the server is set to manual start. If anything fails before the
+    member becomes the leader, the original server is started again.
+  - Preflight checks run before the server stops and report all problems at once, such as libraries missing from
+    O(parameters), tablespaces, or too little disk space for the clone.
+  - Server settings that are not in O(parameters) are carried over.
+  - On other hosts with an existing server, refuses to create a member until O(give_up) names that server. The server
+    is then stopped, and its data is kept.
 extends_documentation_fragment:
   - holdfast.platform.guard
   - holdfast.platform.postgresql_recovery
 options:
   adopt:
-    description: Names of servers to adopt, C(<host>/postgresql). One at most is PostgreSQL's.
+    description: Servers to adopt, as C(<host>/postgresql). At most one entry may be a PostgreSQL server.
     type: list
     elements: str
     default: []
   founding:
-    description: Whether no member of the cluster has data. Another one can't begin with a server's data.
+    description: Whether the cluster is being bootstrapped, meaning no member has data. Adoption requires this.
     type: bool
     required: true
   members:
-    description: Locales and extensions of each member, by host. What the server's databases need has to be on all.
+    description: Locales and extensions of each member, by host. All members need those that the server's databases use.
     type: dict
     default: {}
   version:
@@ -44,33 +44,33 @@ options:
     type: str
     required: true
   passwords:
-    description: Roles and their passwords that Patroni needs.
+    description: The roles that Patroni needs, with their passwords.
     type: dict
     default: {}
   replication_user:
-    description: The one of O(passwords) that replicas stream with.
+    description: The role in O(passwords) that replicas use for streaming replication.
     type: str
     default: replicator
   prefix:
-    description: Prefix in etcd of the keys in which Patroni keeps the cluster, with a slash at its end.
+    description: Prefix of the cluster's Patroni keys in etcd, with a trailing slash.
     type: str
     required: true
   give_up:
-    description: Names of what may be lost for good; here C(<host>/postgresql).
+    description: Names for which permanent data loss is confirmed. This module uses C(<host>/postgresql).
     type: list
     elements: str
     default: []
 attributes:
   check_mode:
     support: full
-    description: Says whether the server can be adopted.
+    description: Reports whether the server can be adopted.
   diff_mode:
     support: none
-    description: Data have no diff.
+    description: An adoption has no diff.
 """
 
 EXAMPLES = r"""
-- name: Begin with the data of the server on data-a1
+- name: Adopt the existing server on data-a1
   holdfast.platform.postgresql_adopt:
     adopt: [data-a1/postgresql]
     founding: true
@@ -84,11 +84,11 @@ EXAMPLES = r"""
 
 RETURN = r"""
 adopted:
-  description: Where the data of the server lie that was adopted; empty when there was none.
+  description: Data directory of the adopted server; empty if no server was adopted.
   type: str
   returned: always
 settings:
-  description: The settings that went along.
+  description: The settings that were carried over.
   type: dict
   returned: when a server was adopted
 """
@@ -104,14 +104,14 @@ from ansible_collections.holdfast.platform.plugins.module_utils._host.run import
 from ansible_collections.holdfast.platform.plugins.module_utils._postgresql import adopt, driver, recovery
 from ansible_collections.holdfast.platform.plugins.module_utils._postgresql import restore_steps as steps
 
-#: What a copy runs as until it is a member's.
+#: The unit that runs the copied data until it becomes the member's data directory.
 UNIT = "holdfast-postgresql-adopt"
 
 
 def spare(module: AnsibleModule, own: str) -> bool:
-    """Found nothing beside a server that nobody has given up; whether one was stopped. Raises Failed."""
+    """Stop unmanaged servers if their loss is confirmed, and return whether any was running. Raises Failed."""
     servers = adopt.listed()
-    losses = [give_up.Loss(own, f"a PostgreSQL server of others has its data in {server.data}") for server in servers]
+    losses = [give_up.Loss(own, f"an unmanaged PostgreSQL server has data in {server.data}") for server in servers]
     reasons = give_up.withheld(losses, module.params["give_up"])
     if reasons:
         raise Failed("; ".join(reasons))
@@ -122,50 +122,54 @@ def spare(module: AnsibleModule, own: str) -> bool:
 
 
 def take(module: AnsibleModule, server: adopt.Server, settings: dict[str, str]) -> None:
-    """Let the member begin with the server's data and settings. Raises Failed, and the server runs as before."""
-    given = module.params
-    data = Path(given["data_dir"])
-    draft = data.with_name(f"{data.name}.adopted")
-    place = recovery.Place(given["bin_dir"], str(draft), UNIT, given["stanza"], archive=False)
+    """Start the member from the server's data and settings. Raises Failed after restarting the original server."""
+    params = module.params
+    data = Path(params["data_dir"])
+    staging = data.with_name(f"{data.name}.adopted")
+    instance = recovery.Place(params["bin_dir"], str(staging), UNIT, params["stanza"], archive=False)
     adopt.rest(server)
     try:
-        adopt.copy(server, draft, settings)
+        adopt.copy(server, staging, settings)
         adopt.prepare(
-            place,
-            given["parameters"],
-            steps.connector(place),
-            lambda session: steps.set_passwords(session, given["passwords"], given["replication_user"]),
+            instance,
+            params["parameters"],
+            steps.connector(instance),
+            lambda session: steps.set_passwords(session, params["passwords"], params["replication_user"]),
         )
-        steps.forget_keys(given)
-        draft.rename(data)
+        steps.forget_keys(params)
+        staging.rename(data)
     except (Failed, OSError, driver.Error):
         adopt.wake(server)
         raise
-    steps.lead(given)
+    steps.lead(params)
 
 
 def act(module: AnsibleModule) -> dict[str, Any]:
-    """Do what the options say; the result. Raises Failed."""
-    given = module.params
-    own = f"{given['guard']['name']}/postgresql"
-    named = [name for name in given["adopt"] if name.endswith("/postgresql")]
-    if Path(given["data_dir"], "PG_VERSION").exists():
+    """Perform the adoption and return the module result. Raises Failed."""
+    params = module.params
+    local_name = f"{params['guard']['name']}/postgresql"
+    requested = [name for name in params["adopt"] if name.endswith("/postgresql")]
+    if Path(params["data_dir"], "PG_VERSION").exists():
         return {"changed": False, "adopted": ""}
-    if own not in named:
-        return {"changed": spare(module, own), "adopted": ""}
-    if len(named) > 1:
-        raise Failed(f"a cluster begins with the data of one server, and {', '.join(named)} are to be adopted")
-    if not given["founding"] or steps.leading(steps.cluster(given)):
-        raise Failed(f"{own} can't be adopted: the cluster has data already. Load the server's with pg_dump")
-    server = adopt.choose(adopt.listed(), given["version"])
-    if not server.runs:  # a run was cut off, or somebody has stopped it: only a running one tells what it is
+    if local_name not in requested:
+        return {"changed": spare(module, local_name), "adopted": ""}
+    if len(requested) > 1:
+        raise Failed(f"a cluster can adopt only one server, but {', '.join(requested)} are listed for adoption")
+    if not params["founding"] or steps.leading(steps.cluster(params)):
+        raise Failed(
+            f"{local_name} cannot be adopted: the cluster already has data. Migrate the server's data with pg_dump"
+        )
+    server = adopt.choose(adopt.listed(), params["version"])
+    if not server.runs:  # stopped by an interrupted run or manually; it must be running to be queried
         if module.check_mode:
             return {"changed": True, "adopted": str(server.data)}
         adopt.wake(server)
-    facts = adopt.judge(server, Path(given["data_dir"]), given["parameters"], given["guard"]["name"], given["members"])
+    facts = adopt.judge(
+        server, Path(params["data_dir"]), params["parameters"], params["guard"]["name"], params["members"]
+    )
     for warning in adopt.warnings(facts):
-        module.warn(f"{own}: {warning}")
-    settings = adopt.kept(facts["settings"], given["parameters"])
+        module.warn(f"{local_name}: {warning}")
+    settings = adopt.kept(facts["settings"], params["parameters"])
     if not module.check_mode:
         with restoring("postgresql"):
             take(module, server, settings)

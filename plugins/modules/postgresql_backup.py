@@ -7,41 +7,41 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: postgresql_backup
-short_description: Make a full copy of a PostgreSQL cluster in every store
+short_description: Take a full backup of a PostgreSQL cluster in every backup store
 version_added: 0.1.0
 author:
   - Holdfast founders (@holdfast)
 description:
-  - Runs the unit that the role postgresql has installed, and waits for its end. On a member that is not the leader it
-    does nothing.
-  - Fails when no store took a copy. A store that did not is named in a warning; the others have theirs.
+  - Starts the backup unit installed by the postgresql role and waits for it to finish. Does nothing on a member that
+    is not the leader.
+  - Fails if the backup fails in every store. If it fails in only some stores, each of them is named in a warning.
 attributes:
   check_mode:
     support: full
-    description: Says that it would make copies; who leads is not asked.
+    description: Reports a change without checking which member is the leader.
   diff_mode:
     support: none
-    description: A copy has no diff.
+    description: A backup has no diff.
 options:
   due:
-    description: Make one only in stores whose newest copy is too old, or that have none.
+    description: Back up only to stores whose latest backup is too old or that have none.
     type: bool
     default: false
   give_up:
     description:
-      - Names of what may be lost for good; here C(postgresql/) and the identifier of another cluster, whose copies a
-        store holds. They stay there, and the copies of this one come beside them.
+      - Names for which permanent data loss is confirmed. This module uses C(postgresql/) followed by the identifier of
+        another cluster that has backups in a store. Those backups are kept, and this cluster's are stored next to them.
     type: list
     elements: str
     default: []
   timeout:
-    description: Seconds that the copies may take.
+    description: Timeout in seconds for the backups.
     type: int
     default: 86400
 """
 
 EXAMPLES = r"""
-- name: Make a full copy
+- name: Take a full backup
   holdfast.platform.postgresql_backup:
 """
 
@@ -51,9 +51,9 @@ leader:
   type: bool
   returned: not in check mode
 figures:
-  description: Newest label, seconds, bytes of the database and of one copy, the stores that took it, those that failed.
+  description: Latest label, duration in seconds, database and backup size in bytes, and successful and failed stores.
   type: dict
-  returned: on the leader, when copies were made
+  returned: on the leader, when a backup was taken
   sample:
     label: 20261121-120000F
     seconds: 12.5
@@ -79,9 +79,9 @@ RUN = Path("/var/lib/holdfast/postgresql-backup/run.json")
 
 
 def back_up(timeout: int, *, due: bool) -> dict[str, Any]:
-    """Run the unit to its end and return what it wrote down, nothing when no copy was due.
+    """Run the backup unit to completion and return its run record; empty if no backup was due.
 
-    Raises Failed with the unit's last words, ValueError.
+    Raises ValueError, or Failed with the unit's last log lines.
     """
     RUN.unlink(missing_ok=True)
     unit = UNIT.format("due" if due else "now")
@@ -89,9 +89,9 @@ def back_up(timeout: int, *, due: bool) -> dict[str, Any]:
     if due and not started.status and not RUN.exists():
         return {}
     if not RUN.exists():
-        raise Failed(f"{unit} did not get to its end: {started.err.strip()}\n{last_words(unit)}")
-    done: dict[str, Any] = json.loads(RUN.read_text(encoding="utf-8"))
-    return done
+        raise Failed(f"{unit} did not complete: {started.err.strip()}\n{last_words(unit)}")
+    record: dict[str, Any] = json.loads(RUN.read_text(encoding="utf-8"))
+    return record
 
 
 def main() -> None:
@@ -110,18 +110,18 @@ def main() -> None:
             kind, _, system = name.partition("/")
             if kind == "postgresql":
                 run(["runuser", "-u", "postgres", "--", PROGRAM, "give-up", system])
-        done = back_up(module.params["timeout"], due=module.params["due"])
+        record = back_up(module.params["timeout"], due=module.params["due"])
     except (Failed, OSError, ValueError) as error:
         module.fail_json(msg=f"postgresql backup: {error}")
-    if not done or not done["leader"]:
-        module.exit_json(changed=False, leader=not done)
-    errors = [f"{name}: {entry['error']}" for name, entry in done["stores"].items() if "error" in entry]
-    figures = rules.figures(done)
-    if len(errors) == len(done["stores"]):
-        module.fail_json(msg="postgresql backup: no store took a copy: " + "; ".join(errors), leader=True)
+    if not record or not record["leader"]:
+        module.exit_json(changed=False, leader=not record)
+    errors = [f"{name}: {entry['error']}" for name, entry in record["stores"].items() if "error" in entry]
+    metrics = rules.figures(record)
+    if len(errors) == len(record["stores"]):
+        module.fail_json(msg="postgresql backup: the backup failed in every store: " + "; ".join(errors), leader=True)
     for reason in errors:
-        module.warn(f"postgresql backup: this store has no new copy: {reason}")
-    module.exit_json(changed=True, leader=True, figures=figures)
+        module.warn(f"postgresql backup: this store has no new backup: {reason}")
+    module.exit_json(changed=True, leader=True, figures=metrics)
 
 
 if __name__ == "__main__":

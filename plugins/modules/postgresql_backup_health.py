@@ -12,28 +12,28 @@ version_added: 0.1.0
 author:
   - Holdfast founders (@holdfast)
 description:
-  - On the leader asks every store what it holds, and looks at the WAL that waits to be archived. Fails with all that is
-    wrong. On other members it does nothing. Changes nothing.
-  - A store that does not answer, a newest copy that is too old or damaged, WAL that a store misses, WAL that is not
-    archived within the time that may be lost.
+  - On the leader, lists the backups in every backup store and checks the WAL that is waiting to be archived. Fails with
+    all problems found. Does nothing on other members, and changes nothing.
+  - Detects an unreachable store, a latest backup that is too old or damaged, WAL missing from a store, and WAL that is
+    not archived within the RPO.
 attributes:
   check_mode:
     support: full
-    description: It only reads.
+    description: The module is read-only.
   diff_mode:
     support: none
-    description: It only reads.
+    description: The module is read-only.
 options:
   every:
-    description: Seconds between two full copies.
+    description: Interval between full backups, in seconds.
     type: int
     required: true
   rpo:
-    description: Seconds of commits that may be lost.
+    description: Recovery point objective (RPO), the seconds of commits that may be lost.
     type: int
     default: 300
   patience:
-    description: Seconds that the first copy of a new cluster gets.
+    description: Seconds to wait for the initial backup of a new cluster.
     type: int
     default: 180
 """
@@ -46,7 +46,7 @@ EXAMPLES = r"""
 
 RETURN = r"""
 problems:
-  description: What is wrong, in words.
+  description: The problems found.
   type: list
   elements: str
   returned: always
@@ -55,7 +55,7 @@ leader:
   type: bool
   returned: always
 no_way_back:
-  description: Why there is no copy that is young enough, in any store. Empty when there is one, and on other members.
+  description: Why no store has a backup recent enough for a rollback. Empty if one exists, and on other members.
   type: str
   returned: always
 """
@@ -73,11 +73,11 @@ REPORT = ["runuser", "-u", "postgres", "--", "/usr/local/lib/holdfast/pgbackrest
 
 
 def settled(patience: int) -> dict[str, Any]:
-    """The report, once the first copy of a new cluster has had the time to be made. Raises Failed, ValueError."""
-    end = time.monotonic() + patience
+    """Return the report, after waiting for a new cluster's initial backup. Raises Failed or ValueError."""
+    deadline = time.monotonic() + patience
     while True:
         report: dict[str, Any] = json.loads(run(REPORT, timeout=300).out)
-        if not report["leader"] or not rules.first_awaited(report) or time.monotonic() > end:
+        if not report["leader"] or not rules.first_awaited(report) or time.monotonic() > deadline:
             return report
         time.sleep(3)
 
@@ -91,21 +91,21 @@ def main() -> None:
         },
         supports_check_mode=True,
     )
-    given = module.params
+    params = module.params
     try:
-        report = settled(given["patience"])
+        report = settled(params["patience"])
     except (Failed, ValueError) as error:
         module.fail_json(
             msg=f"postgresql backups: {error}", problems=[str(error)], leader=False, no_way_back=str(error)
         )
-    wish = rules.Wish(given["every"], given["rpo"])
-    problems = rules.judge(wish, report) if report["leader"] else []
+    policy = rules.Wish(params["every"], params["rpo"])
+    problems = rules.judge(policy, report) if report["leader"] else []
     if report.get("gap") and rules.covered(report):
-        module.warn(f"postgresql backups: {rules.lost(report)}; copies made since are whole")
+        module.warn(f"postgresql backups: {rules.lost(report)}; backups taken since then are not affected")
     result = {
         "problems": problems,
         "leader": report["leader"],
-        "no_way_back": rules.way_back(wish, report) if report["leader"] else "",
+        "no_way_back": rules.way_back(policy, report) if report["leader"] else "",
     }
     if problems:
         module.fail_json(msg="postgresql backups: " + "; ".join(problems), **result)

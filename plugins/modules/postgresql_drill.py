@@ -8,58 +8,58 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: postgresql_drill
-short_description: Restore the newest PostgreSQL backup onto an empty host, and prove that it works
+short_description: Restore the latest PostgreSQL backup on an empty host and verify it
 version_added: 0.1.0
 author:
   - Holdfast founders (@holdfast)
 description:
-  - With O(state=restored) the newest backup is restored into a directory of its own, recovers to the end of the
-    archived WAL and takes writes, on a socket that root and postgres alone can reach. It never archives, follows
-    nobody, and knows nothing of Patroni and etcd.
-  - With O(state=verified) the restored server is examined. Every index and table with C(pg_amcheck), the queries, the
-    roles that have to get in, a write.
+  - With O(state=restored), restores the latest backup into a separate directory, recovers to the end of the archived
+    WAL and promotes the server. It listens on a socket that only root and postgres can access. It never archives or
+    replicates, and is independent of Patroni and etcd.
+  - With O(state=verified), verifies the restored server. This checks every index and table with C(pg_amcheck), runs
+    the queries, tests the logins and performs a write.
   - With O(state=absent) the server and its data are removed.
 extends_documentation_fragment:
   - holdfast.platform.postgresql_recovery
 options:
   state:
-    description: What to do.
+    description: The drill step to perform.
     type: str
     choices: [restored, verified, absent]
     required: true
   queries:
-    description: Queries with what their first value has to be.
+    description: Queries to run, each with its expected first value.
     type: list
     elements: dict
     default: []
     suboptions:
       database:
-        description: Database to ask.
+        description: Database to query.
         type: str
         required: true
       query:
-        description: One statement that reads.
+        description: A single read-only statement.
         type: str
         required: true
       expect:
-        description: The first value of the first row, as text.
+        description: Expected first value of the first row, as a string.
         type: str
         required: true
   logins:
-    description: Roles and their passwords that have to get in.
+    description: Roles that must be able to log in, with their passwords.
     type: dict
     default: {}
 attributes:
   check_mode:
     support: full
-    description: Does nothing, and says what would be done.
+    description: Reports what would be done without doing it.
   diff_mode:
     support: none
     description: A drill has no diff.
 """
 
 EXAMPLES = r"""
-- name: Restore the newest backup here
+- name: Restore the latest backup on this host
   holdfast.platform.postgresql_drill:
     state: restored
     stanza: lab
@@ -69,14 +69,14 @@ EXAMPLES = r"""
 
 RETURN = r"""
 begin:
-  description: When it began, in seconds since 1970.
+  description: Start time as a Unix timestamp.
   type: float
   returned: success
 figures:
   description:
-    - For V(restored) the backup, its repository and size, where recovery ended, the age in seconds of the newest
-      recovered commit (C(rpo)), seconds of both parts.
-    - For V(verified) the numbers of databases, tables and indexes that were checked, rows, and seconds.
+    - For V(restored), the backup with its repository and size, the recovery point, the age in seconds of the latest
+      recovered commit (C(rpo)), and the restore and recovery durations in seconds.
+    - For V(verified), the number of databases, tables, indexes and rows checked, and the duration in seconds.
   type: dict
   returned: success
 """
@@ -93,7 +93,7 @@ from ansible_collections.holdfast.platform.plugins.module_utils._postgresql impo
 
 def main() -> None:
     """Run the module."""
-    text: dict[str, Any] = {"type": "str", "required": True}
+    required_string: dict[str, Any] = {"type": "str", "required": True}
     module = AnsibleModule(
         argument_spec={
             "state": {"type": "str", "choices": ["restored", "verified", "absent"], "required": True},
@@ -102,26 +102,28 @@ def main() -> None:
                 "type": "list",
                 "elements": "dict",
                 "default": [],
-                "options": {"database": text, "query": text, "expect": text},
+                "options": {"database": required_string, "query": required_string, "expect": required_string},
             },
             "logins": {"type": "dict", "default": {}, "no_log": True},
         },
         supports_check_mode=True,
     )
-    given, start = module.params, time.time()
+    params, start = module.params, time.time()
     if module.check_mode:
-        module.exit_json(changed=given["state"] != "verified", figures={}, begin=start)
+        module.exit_json(changed=params["state"] != "verified", figures={}, begin=start)
     driver.insist(module)
     with driver.telling(module), restoring("postgresql"):
-        drill.refuse_member(given)
-        if given["state"] == "absent":
-            module.exit_json(changed=drill.remove(given), figures={}, begin=start)
-        if given["state"] == "restored":
-            module.exit_json(changed=True, figures=drill.restore(given), begin=start)
-        figures, problems = drill.examine(given)
+        drill.refuse_member(params)
+        if params["state"] == "absent":
+            module.exit_json(changed=drill.remove(params), figures={}, begin=start)
+        if params["state"] == "restored":
+            module.exit_json(changed=True, figures=drill.restore(params), begin=start)
+        metrics, problems = drill.examine(params)
     if problems:
-        module.fail_json(msg="postgresql: the restored copy is not right: " + "; ".join(problems), figures=figures)
-    module.exit_json(changed=False, figures=figures, begin=start)
+        module.fail_json(
+            msg="postgresql: the restored backup failed verification: " + "; ".join(problems), figures=metrics
+        )
+    module.exit_json(changed=False, figures=metrics, begin=start)
 
 
 if __name__ == "__main__":

@@ -8,41 +8,44 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: postgresql_founding
-short_description: Found no PostgreSQL cluster where the backup stores hold an older one
+short_description: Refuse to bootstrap a PostgreSQL cluster if backups of a previous one exist
 version_added: 0.1.0
 author:
   - Holdfast founders (@holdfast)
 description:
-  - For members without data, before Patroni starts there. Fails when nobody leads the cluster and the stores hold
-    copies of one, until these are restored or given up by name. The copies stay in the stores either way.
-  - What etcd still knows of the cluster that was given up is removed, since Patroni would wait for its leader for ever.
+  - Run it on members without data, before Patroni starts. If the cluster has no leader and the backup stores contain
+    backups of a previous cluster, fails until they are restored or the data loss is confirmed by name. The backups
+    stay in the stores either way.
+  - Removes the abandoned cluster's keys from etcd, because Patroni would otherwise wait for its leader forever.
 extends_documentation_fragment:
   - holdfast.platform.guard
 options:
   stanza:
-    description: Name of the cluster in the stores.
+    description: The pgBackRest stanza, which is the cluster's name in the backup stores.
     type: str
     required: true
   prefix:
-    description: Prefix in etcd of the keys in which Patroni keeps the cluster, with a slash at its end.
+    description: Prefix of the cluster's Patroni keys in etcd, with a trailing slash.
     type: str
     required: true
   give_up:
-    description: Names of what may be lost for good; here C(postgresql/) and the identifier that the refusal names.
+    description:
+      - Names for which permanent data loss is confirmed. This module uses C(postgresql/) followed by the identifier
+        from the error message.
     type: list
     elements: str
     default: []
 attributes:
   check_mode:
     support: full
-    description: Does nothing, since the way to the stores may not be configured yet.
+    description: Does nothing, because access to the backup stores may not be configured yet.
   diff_mode:
     support: none
-    description: It changes nothing that has a diff.
+    description: The module's changes have no diff.
 """
 
 EXAMPLES = r"""
-- name: Look for an older cluster
+- name: Check for backups of a previous cluster
   holdfast.platform.postgresql_founding:
     stanza: lab
     prefix: /holdfast/postgresql/lab/
@@ -52,7 +55,7 @@ EXAMPLES = r"""
 
 RETURN = r"""
 given_up:
-  description: What was given up.
+  description: Names of the confirmed losses.
   type: list
   elements: str
   returned: always
@@ -75,7 +78,7 @@ AS_POSTGRES = ["runuser", "-u", "postgres", "--"]
 
 
 def led(guard: Mapping[str, Any]) -> bool:
-    """Whether some member leads the cluster: a new one follows it, and founds nothing."""
+    """Return whether the cluster has a leader, in which case a new member joins as a replica."""
     try:
         members = postgresql_guard.client(guard).first("/cluster")[1].get("members", ())
     except (patroni_rest.UnavailableError, FileNotFoundError):
@@ -83,35 +86,35 @@ def led(guard: Mapping[str, Any]) -> bool:
     return any(one.get("role") == "leader" for one in members)
 
 
-def left_behind(given: Mapping[str, Any]) -> list[give_up.Loss]:
-    """What the stores hold of an older cluster. Raises Failed."""
+def left_behind(params: Mapping[str, Any]) -> list[give_up.Loss]:
+    """Return the previous clusters that have backups in the stores. Raises Failed."""
     argv = [
         *AS_POSTGRES,
         "pgbackrest",
         "--log-level-console=off",
-        f"--stanza={given['stanza']}",
+        f"--stanza={params['stanza']}",
         "--output=json",
         "info",
     ]
-    said = run(argv, timeout=300).out
+    output = run(argv, timeout=300).out
     try:
-        return backup.left_behind(json.loads(said, strict=False))
+        return backup.left_behind(json.loads(output, strict=False))
     except ValueError as error:
-        raise Failed(f"pgbackrest info: no JSON (is the key wrong?): {said[:300]}") from error
+        raise Failed(f"pgbackrest info: output is not JSON (is the key wrong?): {output[:300]}") from error
 
 
-def found(given: Mapping[str, Any]) -> list[str]:
-    """Let the cluster be founded; what is given up for it. Raises Failed with what nobody has given up."""
-    losses = [] if led(given["guard"]) else left_behind(given)
-    reasons = give_up.withheld(losses, given["give_up"])
+def found(params: Mapping[str, Any]) -> list[str]:
+    """Prepare the bootstrap and return the confirmed losses. Raises Failed if a loss is not confirmed."""
+    losses = [] if led(params["guard"]) else left_behind(params)
+    reasons = give_up.withheld(losses, params["give_up"])
     if reasons:
         raise Failed("; ".join(reasons))
     for loss in losses:
-        program = "/usr/local/lib/holdfast/pgbackrest_postgresql.py"
-        run([*AS_POSTGRES, program, "give-up", loss.name.removeprefix("postgresql/")])
+        script = "/usr/local/lib/holdfast/pgbackrest_postgresql.py"
+        run([*AS_POSTGRES, script, "give-up", loss.name.removeprefix("postgresql/")])
     if losses:
-        keys = {"key": client.text(given["prefix"]), "range_end": client.text(range_end(given["prefix"]))}
-        guard_options.etcd(given["guard"]).post("kv/deleterange", keys)
+        keys = {"key": client.text(params["prefix"]), "range_end": client.text(range_end(params["prefix"]))}
+        guard_options.etcd(params["guard"]).post("kv/deleterange", keys)
     return [loss.name for loss in losses]
 
 
@@ -129,10 +132,10 @@ def main() -> None:
     if module.check_mode:
         module.exit_json(changed=False, given_up=[])
     try:
-        given_up = found(module.params)
+        confirmed = found(module.params)
     except Failed as error:
         module.fail_json(msg=f"postgresql: {error}")
-    module.exit_json(changed=bool(given_up), given_up=given_up)
+    module.exit_json(changed=bool(confirmed), given_up=confirmed)
 
 
 if __name__ == "__main__":

@@ -7,27 +7,27 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: postgresql_health
-short_description: Check a PostgreSQL cluster as its clients see it
+short_description: Check a PostgreSQL cluster from a client's point of view
 version_added: 0.1.0
 author:
   - Holdfast founders (@holdfast)
 description:
-  - Asks Patroni for the members, and connects over the network as a client does, with TLS and a password. Fails with
-    all that is wrong. Changes nothing.
-  - Opens each database on the host's own server, whoever leads, and loads the libraries that its functions are in. A
-    locale or a package that only the leader has shows there, and not at the next failover.
-  - Members that are missing, not streaming, behind, on another timeline or waiting for a restart; not exactly one
-    leader; no synchronous standby; a path that leads to the wrong member or to none; a path that lets a client in
-    without TLS; settings that are not in force.
+  - Queries Patroni for the members, and connects over the network like a client, with TLS and a password. Fails with
+    all problems found. Changes nothing.
+  - Opens each database on the local server, whether leader or replica, and loads the libraries that its functions use.
+    This detects a locale or package that only the leader has before the next failover does.
+  - Detects members that are missing, not streaming, lagging, on another timeline or pending a restart; no leader or
+    several; no synchronous standby; a path that routes to the wrong member or to none; a path that accepts connections
+    without TLS; and settings that are not in effect.
 requirements:
   - psycopg2 on the host
 attributes:
   check_mode:
     support: full
-    description: It only reads.
+    description: The module is read-only.
   diff_mode:
     support: none
-    description: It only reads.
+    description: The module is read-only.
 options:
   members:
     description: Names of the declared members.
@@ -35,12 +35,12 @@ options:
     elements: str
     required: true
   patroni_urls:
-    description: Base URLs of the members' REST interfaces. The first that answers is asked.
+    description: Base URLs of the members' REST APIs. The first member that responds is used.
     type: list
     elements: str
     required: true
   ca:
-    description: File of the authorities that certificates are checked against.
+    description: File with the CA certificates used to verify server certificates.
     type: path
     required: true
   synchronous:
@@ -48,17 +48,17 @@ options:
     type: bool
     default: true
   patience:
-    description: Seconds that the cluster gets to put itself in order, before a problem counts.
+    description: Seconds to wait for the cluster to become healthy before reporting a problem.
     type: int
     default: 15
   paths:
-    description: Ways that clients take.
+    description: Client connection paths to check.
     type: list
     elements: dict
     default: []
     suboptions:
       name:
-        description: What people call it.
+        description: Name of the path in messages.
         type: str
         required: true
       host:
@@ -70,11 +70,11 @@ options:
         type: int
         required: true
       replica:
-        description: Whether it has to lead to a replica, and not to the leader.
+        description: Whether the path must route to a replica instead of the leader.
         type: bool
         default: false
   server:
-    description: The host's own server, and a superuser of it. Without it no databases are opened.
+    description: The local server and a superuser on it. If omitted, the databases are not checked.
     type: dict
     suboptions:
       host:
@@ -90,7 +90,7 @@ options:
         type: str
         default: postgres
       password:
-        description: Its password.
+        description: The superuser's password.
         type: str
         required: true
   database:
@@ -102,11 +102,11 @@ options:
     type: str
     required: true
   password:
-    description: Its password.
+    description: The password of O(user).
     type: str
     required: true
   settings:
-    description: Settings that have to be in force, in any spelling that PostgreSQL takes.
+    description: Settings that must be in effect, in any spelling that PostgreSQL accepts.
     type: dict
     default: {}
 """
@@ -126,14 +126,14 @@ EXAMPLES = r"""
 
 RETURN = r"""
 problems:
-  description: What is wrong, in words.
+  description: The problems found.
   type: list
   elements: str
   returned: always
 leader:
   description: Name of the leader.
   type: str
-  returned: when a member answers
+  returned: when a member responds
 """
 
 
@@ -178,14 +178,14 @@ def main() -> None:
         },
         supports_check_mode=True,
     )
-    given = module.params
+    params = module.params
     driver.insist(module)
-    leader, problems = view.settled(given)
-    for path in given["paths"]:
-        seen = view.look(given, path)
-        problems += rules.judge_client(path["name"], seen, replica=path["replica"], settings=given["settings"])
-        problems += [] if isinstance(seen, str) else view.open_door(given, path)
-    problems += view.databases(given) if given["server"] else []
+    leader, problems = view.settled(params)
+    for path in params["paths"]:
+        result = view.look(params, path)
+        problems += rules.judge_client(path["name"], result, replica=path["replica"], settings=params["settings"])
+        problems += [] if isinstance(result, str) else view.open_door(params, path)
+    problems += view.databases(params) if params["server"] else []
     if problems:
         module.fail_json(msg="postgresql: " + "; ".join(problems), problems=problems, leader=leader)
     module.exit_json(changed=False, problems=[], leader=leader)

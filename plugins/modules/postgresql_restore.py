@@ -8,29 +8,30 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: postgresql_restore
-short_description: Restore a PostgreSQL cluster under Patroni to a point in time, step by step
+short_description: Perform one step of a point-in-time recovery (PITR) of a Patroni cluster
 version_added: 0.1.0
 author:
   - Holdfast founders (@holdfast)
 description:
-  - One step of a restore for each call; the role's verb C(restore) puts them in their order.
-  - One member is restored out of pgBackRest's repositories and recovers up to the target while the others keep their
-    data. Then the others are stopped, the cluster's keys in etcd are removed, the restored member is promoted and
-    Patroni takes over, and the others follow it.
-  - A record on the restored member tells how far the operation is, so that every step can be called again after it was
-    cut off. While it lasts, C(patroni.service) is masked on the members that must not run.
+  - Each call performs one step of a restore. The role's C(restore) entry point runs the steps in order.
+  - One member is restored from the pgBackRest repositories and recovers to the target while the others keep their
+    data. Then the others are stopped, the cluster's keys are removed from etcd, the restored member is promoted and
+    started under Patroni, and the others rejoin as replicas.
+  - A record on the restored member tracks progress, so every step can be rerun after an interruption. During the
+    restore, C(patroni.service) is masked on the members that must not run.
 extends_documentation_fragment:
   - holdfast.platform.guard
   - holdfast.platform.postgresql_recovery
 options:
   step:
     description:
-      - V(look) tells what a member has, V(plan) checks everything and decides; both change nothing, but V(plan) lets a
-        leader archive its WAL.
-      - V(recover) restores a member and stops at the target. V(stop) stops another member.
-      - V(promote) ends the recovery and hands the member over to Patroni; V(rejoin) lets another member follow it.
-      - V(finish) removes the record. V(abandon) undoes everything before the promotion.
-      - Each takes the cluster's lock, or goes on with it when a step of this run took it before. V(release) lets go.
+      - V(look) reports a member's state. V(plan) runs all checks and plans the restore. Neither changes anything,
+        except that V(plan) makes the leader archive its WAL.
+      - V(recover) restores a member and pauses at the target. V(stop) stops another member.
+      - V(promote) ends recovery and starts Patroni on the member. V(rejoin) rejoins another member as a replica.
+      - V(finish) removes the record. V(abandon) rolls back a restore that has not been promoted.
+      - Each step acquires the cluster lock, or reuses it if an earlier step of this run acquired it. V(release)
+        releases the lock.
     type: str
     choices: [look, plan, recover, stop, promote, rejoin, finish, abandon, release]
     required: true
@@ -39,67 +40,67 @@ options:
     type: int
     default: 5432
   target:
-    description: Where recovery ends; without any of these at the newest state.
+    description: The recovery target. Defaults to the latest state.
     type: dict
     default: {}
     suboptions:
       time:
-        description: A time with its zone, as in V(2026-11-21 14:03:00+00:00).
+        description: A timestamp with a time zone, such as V(2026-11-21 14:03:00+00:00).
         type: str
       xid:
-        description: A transaction, as C(pg_current_xact_id()) names it.
+        description: A transaction ID, as returned by C(pg_current_xact_id()).
         type: str
       name:
-        description: A restore point that C(pg_create_restore_point()) made.
+        description: A restore point created with C(pg_create_restore_point()).
         type: str
       exclusive:
-        description: Stop before the transaction, or before what was committed at exactly that time.
+        description: Stop before the transaction, or before commits at exactly the target time.
         type: bool
         default: false
       timeline:
-        description: Number of the timeline to follow; 0 for the newest.
+        description: The timeline to follow; 0 for the latest.
         type: int
         default: 0
   set:
-    description: Label of the backup to begin with, when it is not the newest before the target.
+    description: Label of the backup to restore. Defaults to the latest backup before the target.
     type: str
   looks:
-    description: What V(look) returned on all members, for V(plan).
+    description: The results of V(look) from all members, for V(plan).
     type: list
     elements: dict
     default: []
   operation:
-    description: What V(plan) returned, for the steps after it.
+    description: The operation returned by V(plan), for the later steps.
     type: dict
   system:
-    description: The identifier of the restored cluster that V(promote) returned, for V(rejoin).
+    description: The restored cluster's system identifier as returned by V(promote), for V(rejoin).
     type: str
   passwords:
-    description: Roles and their passwords of today that Patroni needs, for V(promote).
+    description: The roles that Patroni needs, with their current passwords, for V(promote).
     type: dict
     default: {}
   replication_user:
-    description: The one of O(passwords) that replicas stream with; it is made when the backup has none of its name.
+    description: The role in O(passwords) used for streaming replication. It is created if the backup lacks it.
     type: str
     default: replicator
   superuser_password:
-    description: Password of C(postgres), with which V(plan) lets the leader archive its WAL.
+    description: Password of C(postgres), which V(plan) uses to make the leader archive its WAL.
     type: str
   prefix:
-    description: Prefix in etcd of the keys in which Patroni keeps the cluster, with a slash at its end.
+    description: Prefix of the cluster's Patroni keys in etcd, with a trailing slash.
     type: str
     required: true
 attributes:
   check_mode:
     support: full
-    description: Looks and plans; says what would be done.
+    description: Inspects the members, plans the restore and reports what would be done.
   diff_mode:
     support: none
     description: A restore has no diff.
 """
 
 EXAMPLES = r"""
-- name: See what this member has
+- name: Inspect this member's data
   holdfast.platform.postgresql_restore:
     step: look
     stanza: lab
@@ -112,19 +113,19 @@ EXAMPLES = r"""
 
 RETURN = r"""
 look:
-  description: What the member has.
+  description: The member's local state.
   type: dict
   returned: for V(look)
 operation:
-  description: The operation as its record has it, with phase, backup, seconds and what was reached.
+  description: The operation record, with the phase, the backup, the durations and the recovery point reached.
   type: dict
   returned: for V(plan), V(recover) and V(promote)
 leader:
-  description: Name of the leader before the restore; null when there is none.
+  description: Name of the leader before the restore; null if there is none.
   type: str
   returned: for V(plan)
 system:
-  description: The cluster's identifier.
+  description: The cluster's system identifier.
   type: str
   returned: for V(promote)
 """
@@ -148,35 +149,35 @@ from ansible_collections.holdfast.platform.plugins.module_utils._postgresql impo
 
 
 def plan(module: AnsibleModule) -> dict[str, Any]:
-    """Check everything and decide."""
-    given = module.params
-    target = choice.parse_target(**given["target"], now=datetime.now(timezone.utc))
-    looks = [rules.look_from(one) for one in given["looks"]]
-    leader = steps.leading(steps.cluster(given))
+    """Run all checks and plan the restore."""
+    params = module.params
+    target = choice.parse_target(**params["target"], now=datetime.now(timezone.utc))
+    states = [rules.look_from(one) for one in params["looks"]]
+    leader = steps.leading(steps.cluster(params))
 
-    def decide(stock: choice.Stock) -> rules.Operation:
+    def build_plan(stock: choice.Stock) -> rules.Operation:
         name = leader["name"] if leader else None
-        return rules.plan(looks, list(given["guard"]["members"]), name, target, stock, label=given["set"])
+        return rules.plan(states, list(params["guard"]["members"]), name, target, stock, label=params["set"])
 
-    if rules.pending(looks):
-        operation = decide(choice.Stock())
+    if rules.pending(states):
+        operation = build_plan(choice.Stock())
     else:
-        stock = server.information(steps.place(given), target)
+        stock = server.information(steps.place(params), target)
         for one in stock.repositories:
             if one.problem:
-                module.warn(f"what only repository {one.key} knows is not restored: {one.problem}")
-        operation = decide(stock)
+                module.warn(f"data that exists only in repository {one.key} will not be restored: {one.problem}")
+        operation = build_plan(stock)
         if leader and not module.check_mode:
-            problem = steps.archive_now(given, leader)
+            problem = steps.archive_now(params, leader)
             if problem:
-                module.warn(f"{problem}; recovery ends where the WAL of the repositories ends")
-            operation = decide(server.information(steps.place(given), target))
+                module.warn(f"{problem}; recovery stops at the end of the archived WAL")
+            operation = build_plan(server.information(steps.place(params), target))
     return {"changed": False, "operation": rules.dump(operation), "leader": leader["name"] if leader else None}
 
 
 @contextmanager
 def held(module: AnsibleModule) -> Iterator[None]:
-    """Hold the cluster's lock; it stays with this run until it is released."""
+    """Hold the cluster lock, which this run keeps until it is released."""
     if module.check_mode:
         yield
         return
@@ -189,40 +190,40 @@ def held(module: AnsibleModule) -> Iterator[None]:
 
 
 def act(module: AnsibleModule) -> dict[str, Any]:
-    """Carry out one step; the result."""
-    given = module.params
-    step = given["step"]
+    """Run one step and return the module result."""
+    params = module.params
+    step = params["step"]
     if step == "release":
         if not module.check_mode:
-            guard_options.lock(given["guard"]).release()
+            guard_options.lock(params["guard"]).release()
         return {"changed": False}
     with held(module):
         if step == "look":
-            return {"changed": False, "look": asdict(steps.look(given))}
+            return {"changed": False, "look": asdict(steps.look(params))}
         if step == "plan":
             return plan(module)
         if module.check_mode:
-            return {"changed": True, "operation": given["operation"]}
+            return {"changed": True, "operation": params["operation"]}
         with restoring("postgresql"):
-            return carry_out(step, given)
+            return carry_out(step, params)
 
 
-def carry_out(step: str, given: Mapping[str, Any]) -> dict[str, Any]:
-    """Carry out a step that changes something; the result."""
+def carry_out(step: str, params: Mapping[str, Any]) -> dict[str, Any]:
+    """Run a step that makes changes and return the module result."""
     if step == "recover":
-        return {"changed": True, "operation": rules.dump(steps.recover(given))}
+        return {"changed": True, "operation": rules.dump(steps.recover(params))}
     if step == "promote":
-        operation, system = steps.promote(given)
+        operation, system = steps.promote(params)
         return {"changed": True, "operation": rules.dump(operation), "system": system}
     if step in ("finish", "abandon"):
-        return {"changed": (steps.finish if step == "finish" else steps.abandon)(given)}
-    (steps.halt if step == "stop" else steps.rejoin)(given)
+        return {"changed": (steps.finish if step == "finish" else steps.abandon)(params)}
+    (steps.halt if step == "stop" else steps.rejoin)(params)
     return {"changed": True}
 
 
 def main() -> None:
     """Run the module."""
-    text = {"type": "str"}
+    string = {"type": "str"}
     choices = ["look", "plan", "recover", "stop", "promote", "rejoin", "finish", "abandon", "release"]
     module = AnsibleModule(
         argument_spec={
@@ -235,17 +236,17 @@ def main() -> None:
                 "type": "dict",
                 "default": {},
                 "options": {
-                    "time": text,
-                    "xid": text,
-                    "name": text,
+                    "time": string,
+                    "xid": string,
+                    "name": string,
                     "exclusive": {"type": "bool", "default": False},
                     "timeline": {"type": "int", "default": 0},
                 },
             },
-            "set": text,
+            "set": string,
             "looks": {"type": "list", "elements": "dict", "default": []},
             "operation": {"type": "dict"},
-            "system": text,
+            "system": string,
             "passwords": {"type": "dict", "default": {}, "no_log": True},
             "replication_user": {"type": "str", "default": "replicator"},
             "superuser_password": {"type": "str", "no_log": True},

@@ -7,24 +7,24 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: postgresql_sessions
-short_description: Wait until roles are logged in nowhere on a member of PostgreSQL
+short_description: Wait until roles have no sessions on a PostgreSQL member
 version_added: 0.1.0
 author:
   - Holdfast founders (@holdfast)
 description:
-  - Looks at the server and at PgBouncer on the host that it runs on. Connections that PgBouncer keeps open to the
-    server count only while a client uses them.
-  - Fails when roles are still logged in at the end, and says from where.
+  - Checks the server and PgBouncer on the target host. PgBouncer's pooled server connections count only while a
+    client uses them.
+  - Fails if the roles still have sessions after the timeout, and reports their source addresses.
 attributes:
   check_mode:
     support: full
-    description: It only reads, and does not wait.
+    description: Checks once without waiting.
   diff_mode:
     support: none
-    description: It only reads.
+    description: The module is read-only.
 options:
   roles:
-    description: The roles.
+    description: The roles whose sessions must end.
     type: list
     elements: str
     required: true
@@ -33,7 +33,7 @@ options:
     type: int
     default: 6432
   local:
-    description: Whether connections over the host's own socket count too. Those of a pooler come that way.
+    description: Whether to count local Unix socket connections, which include those of the pooler.
     type: bool
     default: false
   timeout:
@@ -41,20 +41,20 @@ options:
     type: int
     default: 600
   quiet:
-    description: Seconds for which nobody may have been seen. A client may have read the old credential a moment ago.
+    description: Seconds that must pass without a session, because a client may have just read the old credential.
     type: int
     default: 5
 """
 
 EXAMPLES = r"""
-- name: Wait until nobody uses the old role
+- name: Wait until the old role has no sessions
   holdfast.platform.postgresql_sessions:
     roles: [orders_a]
 """
 
 RETURN = r"""
 seconds:
-  description: How long it took until nobody was logged in.
+  description: Seconds until the roles had no sessions.
   type: float
   returned: success
 """
@@ -78,23 +78,23 @@ def main() -> None:
         },
         supports_check_mode=True,
     )
-    given = module.params
-    begin = time.monotonic()
+    params = module.params
+    started = time.monotonic()
     try:
-        left = sessions.wait(
-            given["roles"],
-            lambda: sessions.read(given["pooler_port"], local=given["local"]),
-            0 if module.check_mode else given["timeout"],
-            quiet=given["quiet"],
+        remaining = sessions.wait(
+            params["roles"],
+            lambda: sessions.read(params["pooler_port"], local=params["local"]),
+            0 if module.check_mode else params["timeout"],
+            quiet=params["quiet"],
         )
     except Failed as failure:
         module.fail_json(msg=str(failure))
-    if left:
+    if remaining:
         module.fail_json(
-            msg=f"still logged in here after {given['timeout']} s: {sessions.told(left)}. These clients "
-            "have to take the new credential and connect anew, or to be ended; then run it again"
+            msg=f"still logged in on this member after {params['timeout']} s: {sessions.told(remaining)}. "
+            "Reconnect these clients with the new credential, or stop them; then rerun"
         )
-    module.exit_json(changed=False, seconds=round(time.monotonic() - begin, 1))
+    module.exit_json(changed=False, seconds=round(time.monotonic() - started, 1))
 
 
 if __name__ == "__main__":

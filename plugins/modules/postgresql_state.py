@@ -11,30 +11,30 @@ module: postgresql_state
 short_description: Reconcile databases, schemas, roles, grants and extensions of a PostgreSQL cluster
 version_added: 0.1.0
 description:
-  - Reads the catalogues in a few queries, computes all statements, and carries them out, those of one database in one
-    transaction. A second run has nothing to do.
-  - Everything is checked before anything is changed. When a database with a locale or an extension is to be made, every
-    member is asked whether it has it.
-  - Manages what is declared, and leaves everything else alone. No schema, extension or object is ever dropped.
-  - A declared role is managed completely. Its attributes, settings and memberships are those declared, or PostgreSQL's
-    defaults.
-  - Grants of declared roles are authoritative on declared databases, on their declared schemas, on the tables,
-    sequences and functions in these, and for default privileges in these. A grant that is no longer declared there is
-    revoked. Grants of other roles are only added. What others have through a role stays when that role loses it.
-  - Passwords are sent as SCRAM-SHA-256 verifiers that are computed on this host. A stored verifier that fits the
-    password stays.
-  - Connects as a superuser over TLS to whichever member is the leader, so it may run on any member, with C(run_once).
-  - In check mode, when the driver is not installed or no server runs yet, it reports everything as a change.
+  - Reads the system catalogs in a few queries, computes all statements, and executes them with one transaction per
+    database. A second run changes nothing.
+  - Validates everything before making any change. Before creating a database with a locale, or an extension, checks
+    that every member has it.
+  - Manages only declared objects. It never drops a schema, extension or object.
+  - Declared roles are fully managed. Their attributes, settings and memberships are set to the declared values or to
+    PostgreSQL's defaults.
+  - Grants of declared roles are authoritative on declared databases, their declared schemas, and the tables,
+    sequences, functions and default privileges in those schemas. Undeclared grants there are revoked. Grants of other
+    roles are only added. When a role loses a privilege, the roles that it granted the privilege to keep it.
+  - Passwords are sent as SCRAM-SHA-256 verifiers computed on this host. A stored verifier that matches the password is
+    kept.
+  - Connects to the current leader as a superuser over TLS, so it can run on any member, with C(run_once).
+  - In check mode, if the driver is not installed or no server is running yet, reports everything as a change.
 requirements:
   - psycopg2 on the host where it runs
 options:
   hosts:
-    description: Addresses of all members, or one directory of a Unix socket. The one that takes writes is used.
+    description: Addresses of all members, or one Unix socket directory. The member that accepts writes is used.
     type: list
     elements: str
     required: true
   port:
-    description: Port of the servers themselves, not of a pooler.
+    description: Port of the PostgreSQL servers, not of a pooler.
     type: int
     default: 5432
   user:
@@ -46,64 +46,64 @@ options:
     type: str
   other_passwords:
     description:
-      - Passwords that O(user) may still have, as in the middle of a rotation. When one of them lets in, O(password)
-        takes its place.
+      - Other passwords that O(user) may still have, for example during a rotation. If one of them is accepted, it is
+        replaced with O(password).
     type: list
     elements: str
     default: []
   ca_path:
     description:
-      - File with the certificate authorities that sign the servers' certificates. With it, the certificate and the
-        name in it are verified. Needed unless O(hosts) is a directory.
+      - File with the CA certificates that sign the server certificates. If set, the certificate and its host name are
+        verified. Required unless O(hosts) is a socket directory.
     type: path
   timeout:
-    description: Seconds in which a member must answer.
+    description: Connection timeout in seconds for each member.
     type: int
     default: 10
   databases:
     description:
-      - Databases by name. A missing one is made from template0.
-      - Keys of each, all optional. V(owner), default the database's name, a role without login that is made when
-        missing; V(schemas), a list of names or a mapping to V({owner}), default the database's owner; V(extensions),
-        a list of names or a mapping to V({schema, version}); V(connection_limit), default -1 for none;
-        V(revoke_public), default true, takes CONNECT and TEMPORARY on the database and CREATE on schema public from
-        PUBLIC; V(encoding), V(locale) and V(provider) (V(libc), V(icu), V(builtin)) for a new database, which an
-        existing one must have.
-      - V(state=absent) drops a database that holds no tables, sequences or functions; with V(drop_data=true) any.
-        Sessions in it are ended.
+      - Databases by name. Missing databases are created from template0.
+      - All keys are optional. V(owner) defaults to the database name, and is created as a role without login if
+        missing. V(schemas) is a list of names or a mapping to V({owner}), which defaults to the database owner.
+        V(extensions) is a list of names or a mapping to V({schema, version}). V(connection_limit) defaults to -1, no
+        limit. V(revoke_public), true by default, revokes CONNECT and TEMPORARY on the database and CREATE on schema
+        public from PUBLIC. V(encoding), V(locale) and V(provider) (V(libc), V(icu), V(builtin)) apply to a new
+        database, and an existing one must match them.
+      - V(state=absent) drops a database that has no tables, sequences or functions, or any database with
+        V(drop_data=true). Its sessions are terminated.
     type: dict
     default: {}
   roles:
     description:
       - Roles by name.
-      - Keys of each, all optional. V(password), a password or a SCRAM-SHA-256 verifier, not managed when left out;
-        V(login), default true when there is a password; V(member_of), a list; V(settings), a mapping of settings;
-        V(connection_limit), default -1; V(valid_until), a time as in V(2027-01-31T12:00:00Z); V(inherit), default true;
-        V(superuser), V(createdb), V(createrole), V(replication), V(bypassrls), default false.
-      - V(state=absent) takes all privileges from a role and drops it; refused while it owns anything.
+      - All keys are optional. V(password) is a password or a SCRAM-SHA-256 verifier, and is unmanaged if omitted.
+        V(login) defaults to true if there is a password. V(member_of) is a list, and V(settings) is a mapping.
+        V(connection_limit) defaults to -1. V(valid_until) is a timestamp such as V(2027-01-31T12:00:00Z). V(inherit)
+        defaults to true. V(superuser), V(createdb), V(createrole), V(replication) and V(bypassrls) default to false.
+      - V(state=absent) revokes all privileges from a role and drops it. This is refused while the role owns objects.
     type: dict
     default: {}
   grants:
     description:
-      - A list of what roles may do. Keys are V(role), or V(public) for everybody; V(database); V(schema); V(objects),
-        one of V(database), V(schema), V(tables), V(sequences), V(functions), default V(schema) when there is one, else
-        V(database); V(privileges), a list, or V([ALL]); V(names), to name single tables, sequences or functions instead
-        of all; V(default), true to include the objects that the schema's owner makes later, or a list of the roles
-        that make them.
-      - A grant on anything in a database includes CONNECT on it, and USAGE on the schema.
-      - Database and schema must be declared under O(databases).
+      - A list of grants. The keys are V(role), or V(public) for all roles; V(database); V(schema); V(objects), one of
+        V(database), V(schema), V(tables), V(sequences) or V(functions), which defaults to V(schema) if a schema is set
+        and otherwise to V(database); V(privileges), a list, or V([ALL]); V(names), to select individual tables,
+        sequences or functions instead of all; and V(default), true to include future objects created by the schema
+        owner, or a list of the roles that create them.
+      - A grant on any object in a database includes CONNECT on the database and USAGE on the schema.
+      - The database and schema must be declared under O(databases).
     type: list
     elements: dict
     default: []
   pool_user:
     description:
-      - A declared role with which a pooler logs in to look up the verifiers of its clients. It gets the function
-        C(pgbouncer.lookup) in the database C(postgres), which tells it nothing of superusers and roles that replicate.
+      - A declared role that the pooler uses to look up its clients' verifiers. It may call the function
+        C(pgbouncer.lookup) in the database C(postgres), which returns nothing for superusers and replication roles.
     type: str
 attributes:
   check_mode:
     support: full
-    description: Tells the statements that a run would carry out.
+    description: Reports the statements that a run would execute.
   diff_mode:
     support: full
     description: Shows the statements, without passwords and verifiers.
@@ -138,13 +138,13 @@ EXAMPLES = r"""
 
 RETURN = r"""
 statements:
-  description: The statements that were, or in check mode would be, carried out, without passwords and verifiers.
+  description: The statements that were executed, or would be in check mode, without passwords and verifiers.
   returned: success
   type: list
   elements: dict
   contains:
     database:
-      description: The database it belongs to; null for the whole cluster.
+      description: The database that the statement runs in; null for cluster-wide statements.
       type: str
       returned: success
     sql:
@@ -167,15 +167,15 @@ from ansible_collections.holdfast.platform.plugins.module_utils._postgresql.stat
 
 try:
     from ansible.module_utils.secrets import register_secret
-except ImportError:  # until core 2.21, where `no_log_values` does it
+except ImportError:  # up to ansible-core 2.21, `no_log_values` handles this
     register_secret = str
 
 
 class QuietModule(AnsibleModule):  # type: ignore[misc]
-    """A module whose call is not written to the host's log: the passwords inside `roles` would stand there.
+    """A module that does not log its invocation on the host, which would expose the passwords in `roles`.
 
-    Ansible keeps those of top-level options out of it, and those of suboptions that the argument specification names;
-    it can't name what stands below the keys of a mapping.
+    Ansible masks top-level options and the suboptions in the argument specification, but the specification cannot
+    describe values under arbitrary mapping keys.
     """
 
     def _log_invocation(self) -> None:
@@ -202,36 +202,39 @@ def main() -> None:
     )
     params = module.params
     for role in params["roles"].values():
-        # The argument specification can't reach in here: keep these out of results and logs as well.
+        # The argument specification cannot mark these passwords, so mask them in results and logs here.
         if isinstance(role, dict) and isinstance(role.get("password"), str):
             module.no_log_values.add(role["password"])
             register_secret(role["password"])
     if params["ca_path"] is None and not all(host.startswith("/") for host in params["hosts"]):
-        module.fail_json(msg="ca_path: is needed; a password is sent over verified TLS or a Unix socket only")
+        module.fail_json(msg="ca_path: is required; passwords are sent only over verified TLS or a Unix socket")
     try:
         pool_user = params["pool_user"]
         if pool_user is not None and pool_user not in params["roles"]:
             module.fail_json(msg=f"pool_user: {pool_user} is not declared; declare it under roles, with a password")
         desired = parse(params["databases"], params["roles"], params["grants"])
         if module.check_mode and (driver.connect is None or not server.listens(params["hosts"], params["port"])):
-            module.warn("PostgreSQL does not run there yet; everything is reported as a change")
+            module.warn("PostgreSQL is not running on these hosts yet; everything is reported as a change")
             statements = plan(EMPTY_SERVER, desired) + (pool.plan([], pool_user) if pool_user else [])
         else:
             driver.insist(module)
-            door = reconcile.Door(params)
-            own = door.renew(module.check_mode) if params["other_passwords"] else []
-            statements = own + reconcile.reconcile(door.connect, desired, pool_user, module.check_mode, door.everywhere)
-            if door.silent:
-                silent = ", ".join(dict.fromkeys(door.silent))
+            connector = reconcile.Door(params)
+            password_statements = connector.renew(module.check_mode) if params["other_passwords"] else []
+            statements = password_statements + reconcile.reconcile(
+                connector.connect, desired, pool_user, module.check_mode, connector.everywhere
+            )
+            if connector.silent:
+                unreachable = ", ".join(dict.fromkeys(connector.silent))
                 module.warn(
-                    f"{silent}: did not say whether locales and extensions are there; verify tells when it is back"
+                    f"{unreachable}: did not respond, so locales and extensions were not checked there; "
+                    "run verify when it is back"
                 )
     except DesiredError as error:
         module.fail_json(msg=str(error), problems=list(error.problems))
     except server.ServerError as error:
         module.fail_json(msg=str(error))
     except driver.Error as error:
-        module.fail_json(msg=f"the session broke off: {str(error).strip()}")
+        module.fail_json(msg=f"the database session failed: {str(error).strip()}")
 
     result = {
         "changed": bool(statements),

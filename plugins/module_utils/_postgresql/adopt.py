@@ -1,10 +1,10 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A PostgreSQL server that somebody else set up becomes the first member of a new cluster.
+"""Adoption of an existing, unmanaged PostgreSQL server as the first member of a new cluster.
 
-The member begins with a copy of its data, made while it is stopped. The data themselves stay as they are: they are the
-way back.
+The member starts from a clone of the data directory, taken while the server is stopped. The original data is left
+untouched for rollback.
 """
 
 from __future__ import annotations
@@ -25,9 +25,9 @@ from ansible_collections.holdfast.platform.plugins.module_utils._host.wait impor
 from ansible_collections.holdfast.platform.plugins.module_utils._postgresql import driver, recovery
 from ansible_collections.holdfast.platform.plugins.module_utils._postgresql.state import spelled
 
-#: Where Debian says whether a server starts at boot (pg_createcluster(1)).
+#: Debian's file that controls whether a server starts at boot (pg_createcluster(1)).
 STARTS = "/etc/postgresql/{version}/{name}/start.conf"
-#: Settings that belong to a server's place on its host, and of which a member has its own.
+#: Host-specific settings. They are not carried over, because each member sets its own.
 OWN = re.compile(
     r"(data_directory|.*_file|port|listen_addresses|unix_socket_.*|ssl.*|cluster_name|log_.*|logging_collector|lc_.*"
     r"|.*_command|primary_.*|archive_mode|stats_temp_directory|dynamic_shared_memory_type)"
@@ -61,7 +61,7 @@ REWIND = (
 
 @dataclass(frozen=True)
 class Server:
-    """One that Debian's tools made: `version` and `name` are theirs, `data` is its directory."""
+    """A server created with Debian's tools, which assign `version` and `name`; `data` is its data directory."""
 
     version: str
     name: str
@@ -70,88 +70,89 @@ class Server:
 
     @property
     def unit(self) -> str:
-        """Its unit of systemd."""
+        """The server's systemd unit."""
         return f"postgresql@{self.version}-{self.name}.service"
 
 
 def parse(listing: str) -> list[Server]:
-    """Read what `pg_lsclusters --no-header` prints."""
+    """Parse the output of `pg_lsclusters --no-header`."""
     rows = (line.split(maxsplit=5) for line in listing.splitlines() if line.strip())
-    # The log file follows, and is absolute too.
+    # The next column is the log file, which is also an absolute path.
     return [Server(row[0], row[1], row[3].startswith("online"), Path(row[5].split(" /")[0].strip())) for row in rows]
 
 
 def choose(servers: Sequence[Server], version: str) -> Server:
-    """Return the one that is meant: the one that runs, or the only one. Raises Failed."""
+    """Select the server to adopt: the running one, or the only one. Raises Failed."""
     running = [server for server in servers if server.runs] or list(servers)
     if not running:
-        raise Failed("there is no PostgreSQL server on this host to adopt; pg_lsclusters lists them")
+        raise Failed("no PostgreSQL server to adopt on this host; list the servers with pg_lsclusters")
     names = ", ".join(f"{server.version}/{server.name}" for server in running)
     if len(running) > 1:
-        raise Failed(f"there are several PostgreSQL servers on this host, {names}: stop those that are not meant")
+        raise Failed(f"multiple PostgreSQL servers on this host ({names}): stop all except the one to adopt")
     if running[0].version != version:
         raise Failed(
-            f"the server {names} can't be adopted by PostgreSQL {version}: upgrade it first (pg_upgradecluster), or "
+            f"server {names} cannot be adopted by PostgreSQL {version}: upgrade it first (pg_upgradecluster), or "
             f"set postgresql_version: '{running[0].version}'"
         )
     return running[0]
 
 
 def ask(server: Server) -> dict[str, Any]:
-    """What a running server says of itself, with the extensions of all its databases. Raises Failed."""
+    """Query a running server for its facts, including the extensions of all databases. Raises Failed."""
 
-    def answer(database: str, question: str) -> Any:
-        argv = ["psql", "--cluster", f"{server.version}/{server.name}", "-XAtq", "-d", database, "-c", question]
+    def query_json(database: str, sql: str) -> Any:
+        argv = ["psql", "--cluster", f"{server.version}/{server.name}", "-XAtq", "-d", database, "-c", sql]
         return json.loads(run(argv, user="postgres", timeout=60).out)
 
-    found: dict[str, Any] = answer("postgres", ASK)
-    found["extensions"] = [name for database in found["databases"] for name in answer(database, EXTENSIONS)]
-    return found
+    facts: dict[str, Any] = query_json("postgres", ASK)
+    facts["extensions"] = [name for database in facts["databases"] for name in query_json(database, EXTENSIONS)]
+    return facts
 
 
 def lacking(facts: Mapping[str, Any], own: str, members: Mapping[str, Collection[str]]) -> list[str]:
-    """Say which members lack locales or extensions of a server's databases, which nobody could open there.
+    """Report members that lack a locale or extension of the server's databases and so could not open them.
 
-    members: {host: locales, as `locale -a` spells them, and extensions}. own: the server's host, which has all of them.
-    Databases of other providers need those of the C library too (PostgreSQL, postinit.c, CheckMyDatabase).
+    members: {host: locales (as spelled by `locale -a`) and extensions}. own: the server's host, which has all of them.
+    Databases with other locale providers also need their libc locales (PostgreSQL, postinit.c, CheckMyDatabase).
     """
     needed = {*map(spelled, facts["locales"]), *facts["extensions"]} & {*members.get(own, ())}
-    found = {host: ", ".join(sorted(needed - {*there})) for host, there in members.items()}
-    lacks = "; ".join(f"{host}: {names}" for host, names in found.items() if names)
-    way = "name the packages in postgresql_packages, locales-all for a locale"
-    return [f"members lack what its databases need ({lacks}): {way}"] if lacks else []
+    missing = {host: ", ".join(sorted(needed - {*installed})) for host, installed in members.items()}
+    summary = "; ".join(f"{host}: {names}" for host, names in missing.items() if names)
+    fix = "add the packages to postgresql_packages (locales-all for a locale)"
+    return [f"members lack locales or extensions that its databases need ({summary}): {fix}"] if summary else []
 
 
 def reasons(facts: Mapping[str, Any], parameters: Mapping[str, Any]) -> list[str]:
-    """Say why a server can't become a member as it is. parameters: those of the cluster."""
-    found = []
+    """Return the reasons why the server cannot be adopted as is; `parameters` are the cluster's."""
+    problems = []
     if facts["follows"]:
-        found.append("it follows another server: adopt that one")
+        problems.append("it is a replica of another server: adopt the primary instead")
     if facts["superuser"] != "postgres":
-        found.append(f"its first superuser is {facts['superuser']}, and has to be postgres (ALTER ROLE ... RENAME)")
+        problems.append(f"its bootstrap superuser is {facts['superuser']} but must be postgres (ALTER ROLE ... RENAME)")
     if facts["spaces"]:
-        found.append(f"it has tablespaces, {', '.join(facts['spaces'])}: move what is in them into pg_default")
+        problems.append(f"it has tablespaces ({', '.join(facts['spaces'])}): move their objects to pg_default")
     if facts["prepared"]:
-        found.append(f"{facts['prepared']} prepared transaction(s) wait: end them (pg_prepared_xacts lists them)")
+        problems.append(
+            f"{facts['prepared']} prepared transaction(s) are pending: commit or roll them back (see pg_prepared_xacts)"
+        )
     libraries = _words(facts["settings"].get(LIBRARIES, ""))
     declared = _words(str(parameters.get(LIBRARIES, "")))
-    if not libraries <= declared:  # data may need what a library does, and replicas need its package
-        found.append(
-            f"it loads {', '.join(sorted(libraries - declared))}. Let the site have that: postgresql_parameters: "
-            f"{{{LIBRARIES}: '{','.join(sorted(libraries | declared))}'}}, and its package in postgresql_packages"
+    if not libraries <= declared:  # the data may depend on a library, and replicas need its package
+        problems.append(
+            f"it preloads {', '.join(sorted(libraries - declared))}. Declare this for the site: postgresql_parameters: "
+            f"{{{LIBRARIES}: '{','.join(sorted(libraries | declared))}'}}, and add the package to postgresql_packages"
         )
-    return found
+    return problems
 
 
 def kept(settings: Mapping[str, str], parameters: Mapping[str, Any]) -> dict[str, str]:
-    """Settings of the server that the cluster goes on with: the site does not declare them. parameters: those that it
-    does."""
-    given = {name.lower() for name in parameters} | {LIBRARIES}
-    return {name: value for name, value in settings.items() if name.lower() not in given and not OWN.fullmatch(name)}
+    """Return the server settings that the cluster inherits: those that the site does not declare in `parameters`."""
+    declared = {name.lower() for name in parameters} | {LIBRARIES}
+    return {name: value for name, value in settings.items() if name.lower() not in declared and not OWN.fullmatch(name)}
 
 
 def configuration(settings: Mapping[str, str]) -> str:
-    """The file that Patroni reads before its own settings, which win (postgresql.base.conf)."""
+    """Render postgresql.base.conf, which Patroni includes first and overrides with its own settings."""
     lines = [f"{name} = '{value.replace(QUOTE, 2 * QUOTE)}'" for name, value in sorted(settings.items())]
     head = "# What the server had that was adopted. postgresql_parameters wins over it.\n"
     return head + "".join(f"{line}\n" for line in lines)
@@ -162,63 +163,63 @@ def _words(text: str) -> set[str]:
 
 
 def warnings(facts: Mapping[str, Any]) -> list[str]:
-    """Say what changes for others when the server becomes a member."""
-    told = {
-        "followers": "these servers follow it, and stay behind",
-        "slots": "its replication slots end",
-        "md5": "these roles have a password that is kept as MD5, and can't log in until it is set anew",
+    """Describe how the adoption affects replicas and clients."""
+    messages = {
+        "followers": "these servers replicate from it and will be left behind",
+        "slots": "these replication slots will be dropped",
+        "md5": "these roles have an MD5 password and cannot log in until it is reset",
     }
-    return [f"{what}: {', '.join(facts[key])}" for key, what in told.items() if facts[key]]
+    return [f"{message}: {', '.join(facts[key])}" for key, message in messages.items() if facts[key]]
 
 
 def listed() -> list[Server]:
-    """The servers of this host that Debian's tools know; a member is none of them. Raises Failed."""
+    """List the servers that Debian's tools manage on this host, which excludes members. Raises Failed."""
     return parse(run(["pg_lsclusters", "--no-header"]).out) if shutil.which("pg_lsclusters") else []
 
 
 def rest(server: Server) -> None:
-    """Stop the server, for good. Raises Failed."""
+    """Stop the server and disable its start at boot. Raises Failed."""
     start_at_boot(server, "manual")
     run(["systemctl", "stop", server.unit], timeout=600)
 
 
 def wake(server: Server) -> None:
-    """Let the server run again as before. Raises Failed."""
+    """Start the server and re-enable its start at boot. Raises Failed."""
     start_at_boot(server, "auto")
     run(["systemctl", "start", server.unit], timeout=600)
 
 
-def start_at_boot(server: Server, word: str) -> None:
-    """Let Debian start the server by itself, `auto`, or only when told to, `manual`."""
+def start_at_boot(server: Server, mode: str) -> None:
+    """Set the server's Debian start mode: `auto` (at boot) or `manual`."""
     file = Path(STARTS.format(version=server.version, name=server.name))
     text = file.read_text(encoding="utf-8") if file.is_file() else "auto\n"
     with as_owner(file.parent):
-        durable.write(file, re.sub(r"^\s*(auto|manual|disabled)\b.*$", word, text, flags=re.MULTILINE), 0o644)
+        durable.write(file, re.sub(r"^\s*(auto|manual|disabled)\b.*$", mode, text, flags=re.MULTILINE), 0o644)
 
 
-def copy(server: Server, draft: Path, settings: Mapping[str, str]) -> None:
-    """Copy the data of a stopped server, as the user who may read them. settings: that go along. Raises Failed."""
-    remove(draft)
+def copy(server: Server, staging: Path, settings: Mapping[str, str]) -> None:
+    """Copy a stopped server's data directory as postgres, and write the inherited `settings`. Raises Failed."""
+    remove(staging)
     argv = ["cp", "--archive", "--reflink=auto"]
-    run([*argv, "--", str(server.data), str(draft)], user="postgres", timeout=86400)
-    with as_owner(draft):
-        log = draft / "pg_wal"
-        if log.is_symlink():  # on a disk of its own, which stays with the server
-            target = log.resolve()
-            log.unlink()
+    run([*argv, "--", str(server.data), str(staging)], user="postgres", timeout=86400)
+    with as_owner(staging):
+        wal_dir = staging / "pg_wal"
+        if wal_dir.is_symlink():  # WAL is on a separate disk, which stays with the original server
+            target = wal_dir.resolve()
+            wal_dir.unlink()
         else:
             target = None
         for name in ("postmaster.pid", "postmaster.opts"):
-            (draft / name).unlink(missing_ok=True)
+            (staging / name).unlink(missing_ok=True)
         for name in ("postgresql.auto.conf", "pg_hba.conf", "pg_ident.conf"):
-            (draft / name).write_text("", encoding="utf-8")
-        (draft / "postgresql.conf").write_text(configuration(settings), encoding="utf-8")
+            (staging / name).write_text("", encoding="utf-8")
+        (staging / "postgresql.conf").write_text(configuration(settings), encoding="utf-8")
     if target:
-        run([*argv, "--", str(target), str(log)], user="postgres", timeout=86400)
+        run([*argv, "--", str(target), str(wal_dir)], user="postgres", timeout=86400)
 
 
 def furnish(session: Any) -> None:
-    """Let a server have the role that rewinds a former leader, which Patroni makes when it founds a cluster itself."""
+    """Create the pg_rewind role, which Patroni creates only when it bootstraps a cluster itself."""
     if recovery.query(session, "SELECT 1 FROM pg_roles WHERE rolname = 'rewind'") is None:
         recovery.query(session, "CREATE ROLE rewind LOGIN")
     for function in REWIND:
@@ -228,22 +229,22 @@ def furnish(session: Any) -> None:
 def prepare(
     place: recovery.Place, parameters: Mapping[str, Any], connect: Callable[[], Any], then: Callable[[Any], None]
 ) -> None:
-    """Give a copy the checksums and the roles that a member has. then: does the rest in a session. Raises Failed."""
+    """Enable checksums and create the member roles in the copied data, then call `then` in a session. Raises Failed."""
     if recovery.controldata(place).get("Data page checksum version", "0") == "0":
         run([f"{place.bin}/pg_checksums", "--enable", "-D", place.data], user="postgres", timeout=86400)
     recovery.start(place, parameters)
     try:
         sessions: list[Any] = []
 
-        def lacks() -> str:
+        def connection_error() -> str:
             try:
                 sessions.append(connect())
             except driver.Error as error:
                 return str(error).strip()
             return ""
 
-        if reason := until(lacks, 300):
-            raise Failed(f"the copy does not start: {reason}\n{recovery.words(place.unit)}")
+        if reason := until(connection_error, 300):
+            raise Failed(f"PostgreSQL failed to start on the copied data: {reason}\n{recovery.words(place.unit)}")
         furnish(sessions[0])
         then(sessions[0])
         sessions[0].close()
@@ -254,19 +255,23 @@ def prepare(
 def judge(
     server: Server, data: Path, parameters: Mapping[str, Any], own: str, members: Mapping[str, Collection[str]]
 ) -> dict[str, Any]:
-    """Make sure that the server can be adopted; what it says of itself. Nothing has changed. Raises Failed.
+    """Check that the server can be adopted and return its facts, without changing anything. Raises Failed.
 
-    own, members: see `lacking`.
+    own, members: see `missing_dependencies`.
     """
     facts: dict[str, Any] = {}
 
-    def fit() -> Collection[str]:
+    def find_blockers() -> Collection[str]:
         facts.update(ask(server))
         return reasons(facts, parameters) + lacking(facts, own, members)
 
-    log = server.data / "pg_wal"
-    size = recovery.directory_bytes(str(server.data)) + (recovery.directory_bytes(str(log)) if log.is_symlink() else 0)
+    wal_dir = server.data / "pg_wal"
+    size = recovery.directory_bytes(str(server.data)) + (
+        recovery.directory_bytes(str(wal_dir)) if wal_dir.is_symlink() else 0
+    )
     tried.insist(
-        f"adoption of the server {server.version}/{server.name}", fit, lambda: tried.room(data.parent, size + 2**29)
+        f"adoption of the server {server.version}/{server.name}",
+        find_blockers,
+        lambda: tried.room(data.parent, size + 2**29),
     )
     return facts

@@ -1,9 +1,9 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Are the backups of a PostgreSQL cluster as they should be, and what did the last one cost?
+"""Health checks and metrics for the backups of a PostgreSQL cluster.
 
-The program of the role postgresql makes them and tells what there is; this decides.
+The backup script of the postgresql role takes the backups and reports on them; this module evaluates the report.
 """
 
 from __future__ import annotations
@@ -15,65 +15,70 @@ from typing import Any
 
 from ansible_collections.holdfast.platform.plugins.module_utils._cluster.give_up import Loss
 
-# A copy is looked for every hour, and takes its time.
+# Allows for the hourly check for overdue backups and for the duration of the backup.
 SLACK = 2 * 3600
 
 
 @dataclass(frozen=True)
 class Wish:
-    """What was declared: seconds between two full copies, and seconds of commits that may be lost (the RPO)."""
+    """The declared backup policy, in seconds: the interval between full backups and the RPO."""
 
     every: float
     rpo: float
 
 
-def left_behind(answer: Sequence[Mapping[str, Any]]) -> list[Loss]:
-    """What a new cluster would leave behind in the stores: the clusters of their newest copies.
+def left_behind(info: Sequence[Mapping[str, Any]]) -> list[Loss]:
+    """Return the clusters that a new cluster would abandon: those with the latest backup in each backup store.
 
-    answer: what `pgbackrest info` says of one stanza, as data. When no store answers, that is what nobody can see.
+    answer: the parsed `pgbackrest info` output for one stanza. If no store responds, an unknown loss is returned.
     """
     losses: dict[str, float] = {}
-    silent: list[str] = []
-    for repository in (one for entry in answer for one in entry.get("repo", ())):
-        if repository["status"]["code"] not in (0, 1, 2, 3):  # 1 and 3: no stanza yet, 2: no copy yet
-            silent.append(" ".join(str(repository["status"]["message"]).split()))
-    for entry in answer:
+    unreachable: list[str] = []
+    for repository in (one for entry in info for one in entry.get("repo", ())):
+        if repository["status"]["code"] not in (0, 1, 2, 3):  # 1 and 3: no stanza yet, 2: no backup yet
+            unreachable.append(" ".join(str(repository["status"]["message"]).split()))
+    for entry in info:
         systems = {(one["repo-key"], one["id"]): str(one["system-id"]) for one in entry.get("db", ())}
-        newest: dict[int, tuple[float, str]] = {}
-        for copy in entry.get("backup", ()):
-            repo, stop = copy["database"]["repo-key"], copy["timestamp"]["stop"]
-            newest[repo] = max(newest.get(repo, (0, "")), (stop, systems[repo, copy["database"]["id"]]))
-        for stop, system in newest.values():
+        latest: dict[int, tuple[float, str]] = {}
+        for backup in entry.get("backup", ()):
+            repo, stop = backup["database"]["repo-key"], backup["timestamp"]["stop"]
+            latest[repo] = max(latest.get(repo, (0, "")), (stop, systems[repo, backup["database"]["id"]]))
+        for stop, system in latest.values():
             losses[system] = max(stop, losses.get(system, 0))
-    if silent and len(silent) == sum(len(entry.get("repo", ())) for entry in answer):
-        what = f"no backup store answers ({'; '.join(silent)}), so copies of an older cluster may be left behind unseen"
-        return [Loss("postgresql/unseen", what)]
-    what = "no member has data, and the stores hold the cluster of {}; `holdfast restore postgresql` brings it back"
+    if unreachable and len(unreachable) == sum(len(entry.get("repo", ())) for entry in info):
+        message = (
+            f"no backup store responds ({'; '.join(unreachable)}), so backups of a previous cluster may go unnoticed"
+        )
+        return [Loss("postgresql/unseen", message)]
+    message = (
+        "no member has data, but the backup stores have backups of a previous cluster (latest: {}); "
+        "restore it with `holdfast restore postgresql`"
+    )
     return [
-        Loss(f"postgresql/{system}", what.format(time.strftime("%Y-%m-%d %H:%M UTC", time.gmtime(stop))))
+        Loss(f"postgresql/{system}", message.format(time.strftime("%Y-%m-%d %H:%M UTC", time.gmtime(stop))))
         for system, stop in sorted(losses.items())
     ]
 
 
 def first_awaited(report: Mapping[str, Any]) -> bool:
-    """Whether a store that answers has no copy at all: a new cluster's first one is on its way."""
+    """Return whether a reachable store has no backup yet, as during a new cluster's initial backup."""
     stores = report.get("stores", {}).values()
     return any(not store.get("error") and not store["backups"] for store in stores)
 
 
 def covered(report: Mapping[str, Any]) -> bool:
-    """Tell whether a copy begins behind the missing WAL segment. Nothing brings back the moments before that copy."""
+    """Return whether a full backup starts after the WAL gap; the time between the two stays unrecoverable."""
     fulls = [one for store in report["stores"].values() for one in store.get("backups", ()) if one["type"] == "full"]
-    return any(full["archive"]["start"][8:] > report["gap"][8:] for full in fulls)  # without their timelines
+    return any(full["archive"]["start"][8:] > report["gap"][8:] for full in fulls)  # ignore the timeline prefix
 
 
 def lost(report: Mapping[str, Any]) -> str:
-    """Say what a missing WAL segment costs."""
-    return f"no store has WAL segment {report['gap']}: no restore leads from a copy before it to a time after it"
+    """Describe the consequence of a missing WAL segment."""
+    return f"no store has WAL segment {report['gap']}: an earlier backup cannot be recovered past this gap"
 
 
 def judge(wish: Wish, report: Mapping[str, Any]) -> list[str]:
-    """What is wrong, in words. report: what the program's `report` printed on the leader; ages are in seconds."""
+    """Return the problems in `report`, the output of the backup script's `report` on the leader (ages in seconds)."""
     problems = []
     for name, store in sorted(report["stores"].items()):
         if store.get("error"):
@@ -81,51 +86,53 @@ def judge(wish: Wish, report: Mapping[str, Any]) -> list[str]:
             continue
         fulls = [backup for backup in store["backups"] if backup["type"] == "full"]
         if not fulls:
-            problems.append(f"store {name} has no copy")
+            problems.append(f"store {name} has no backup")
             continue
         age = report["now"] - fulls[-1]["timestamp"]["stop"]
         if age > wish.every + SLACK:
             problems.append(
-                f"the newest copy in store {name} is {age / 3600:.1f} h old, one is due every {wish.every / 3600:g} h"
+                f"the latest backup in store {name} is {age / 3600:.1f} h old; one is due every {wish.every / 3600:g} h"
             )
         if fulls[-1].get("error"):
-            problems.append(f"the newest copy in store {name}, {fulls[-1]['label']}, holds damaged pages")
+            problems.append(f"the latest backup in store {name}, {fulls[-1]['label']}, has damaged pages")
     for name, entry in sorted(report["missed"].items()):
         since = time.strftime("%Y-%m-%d %H:%M:%S UTC", time.gmtime(entry["since"]))
-        problems.append(f"store {name} misses WAL from {entry['file']} on ({since}); its next copy makes it whole")
+        problems.append(
+            f"store {name} is missing WAL starting at {entry['file']} ({since}); its next backup makes it healthy again"
+        )
     if report.get("gap") and not covered(report):
-        problems.append(f"{lost(report)}, until a copy is made behind it")
+        problems.append(f"{lost(report)}; this is reported until a backup is taken after the gap")
     if report["waiting_seconds"] > wish.rpo:
         problems.append(
-            f"{report['waiting']} WAL files wait to be archived, the oldest for {report['waiting_seconds']:.0f} s"
+            f"{report['waiting']} WAL files are queued for archiving, the oldest for {report['waiting_seconds']:.0f} s"
         )
     return problems
 
 
-def way_back(wish: Wish, report: Mapping[str, Any]) -> str:
-    """Say why nobody could go back from here: no store has a sound copy, or the newest one of all is too old.
+def way_back(policy: Wish, report: Mapping[str, Any]) -> str:
+    """Return why a rollback is impossible: no store has an intact backup, or the latest one is too old.
 
-    Empty when there is one. One store is enough, so a store that is down holds nothing up that needs a way back.
+    Return an empty string if a rollback is possible. One store is enough, so a store outage blocks no operation.
     """
     stores = report["stores"].values()
-    copies = [copy for store in stores if not store.get("error") for copy in store["backups"]]
-    sound = [copy["timestamp"]["stop"] for copy in copies if copy["type"] == "full" and not copy.get("error")]
-    if not sound:
-        return "no store has a sound copy"
-    age = report["now"] - max(sound)
-    if age <= wish.every + SLACK:
+    backups = [backup for store in stores if not store.get("error") for backup in store["backups"]]
+    intact = [backup["timestamp"]["stop"] for backup in backups if backup["type"] == "full" and not backup.get("error")]
+    if not intact:
+        return "no store has an intact backup"
+    age = report["now"] - max(intact)
+    if age <= policy.every + SLACK:
         return ""
-    return f"the newest copy of all stores is {age / 3600:.1f} h old, one is due every {wish.every / 3600:g} h"
+    return f"the latest backup in any store is {age / 3600:.1f} h old; one is due every {policy.every / 3600:g} h"
 
 
 def figures(run: Mapping[str, Any]) -> dict[str, Any]:
-    """What one run of backups came to: newest label, seconds, bytes of the database and of one copy, and the stores."""
-    done = {name: entry for name, entry in run["stores"].items() if "error" not in entry}
+    """Summarize a backup run: latest label, duration, database size, stored size of one backup, and the stores."""
+    succeeded = {name: entry for name, entry in run["stores"].items() if "error" not in entry}
     return {
-        "label": max((entry["label"] for entry in done.values()), default=None),
-        "seconds": round(sum(entry["seconds"] for entry in done.values()), 1),
-        "bytes": max((entry["bytes"] for entry in done.values()), default=0),
-        "stored_bytes": max((entry["stored_bytes"] for entry in done.values()), default=0),
-        "repositories": ", ".join(sorted(done)),
-        "failed": ", ".join(sorted(run["stores"].keys() - done.keys())),
+        "label": max((entry["label"] for entry in succeeded.values()), default=None),
+        "seconds": round(sum(entry["seconds"] for entry in succeeded.values()), 1),
+        "bytes": max((entry["bytes"] for entry in succeeded.values()), default=0),
+        "stored_bytes": max((entry["stored_bytes"] for entry in succeeded.values()), default=0),
+        "repositories": ", ".join(sorted(succeeded)),
+        "failed": ", ".join(sorted(run["stores"].keys() - succeeded.keys())),
     }

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A drill: the newest copy, restored on a host that is no member, and examined there."""
+"""Restore drill: restore the latest backup on a host outside the cluster and verify it there."""
 
 from __future__ import annotations
 
@@ -34,63 +34,63 @@ WHERE c.relkind IN ('r', 'm') AND n.nspname NOT IN ('pg_catalog', 'information_s
 """
 
 
-def place(given: Mapping[str, Any]) -> server.Place:
-    """The server of the drill."""
-    memory = str(given["parameters"].get("shared_buffers", "128MB"))
+def place(params: Mapping[str, Any]) -> server.Place:
+    """Return the drill's server instance."""
+    memory = str(params["parameters"].get("shared_buffers", "128MB"))
     return server.Place(
-        given["bin_dir"], given["data_dir"], UNIT, given["stanza"], port=5499, archive=False, memory=memory
+        params["bin_dir"], params["data_dir"], UNIT, params["stanza"], port=5499, archive=False, memory=memory
     )
 
 
 def connect(where: server.Place, database: str = "postgres", **login: str) -> Any:
-    """Open a session; login has user and password when it is not the superuser."""
-    how = {"user": "postgres", "passfile": "/dev/null", **login}
-    session = driver.connect(host=where.sockets, port=where.port, dbname=database, connect_timeout=10, **how)
+    """Open a session as the superuser, or with the user and password in `login`."""
+    credentials = {"user": "postgres", "passfile": "/dev/null", **login}
+    session = driver.connect(host=where.sockets, port=where.port, dbname=database, connect_timeout=10, **credentials)
     session.autocommit = True
     return session
 
 
 def restore(given: Mapping[str, Any]) -> dict[str, Any]:
-    """Restore the newest backup and let it take writes; the figures."""
-    where, target = place(given), choice.Target()
+    """Restore the latest backup, promote the server and return the metrics."""
+    instance, target = place(given), choice.Target()
     remove(given)
-    stock = server.information(where, target)
-    backup = choice.choose(target, stock)
-    fetched = server.fetch(where, target, backup, given["timeout"])
-    begin = time.monotonic()
-    server.start(where, given["parameters"])
+    catalog = server.information(instance, target)
+    backup = choice.choose(target, catalog)
+    fetch_seconds = server.fetch(instance, target, backup, given["timeout"])
+    started = time.monotonic()
+    server.start(instance, given["parameters"])
     reached = server.wait(
-        where, target, lambda: connect(where), driver.Error, timeout=given["timeout"], today=given["parameters"]
+        instance, target, lambda: connect(instance), driver.Error, timeout=given["timeout"], today=given["parameters"]
     )
-    problem = server.complete(reached, stock.repositories, backup, target.timeline)
+    problem = server.complete(reached, catalog.repositories, backup, target.timeline)
     if problem:
         raise Failed(problem)
     now = datetime.now(timezone.utc)
-    server.promote(lambda: connect(where))
-    newest = datetime.fromisoformat(reached.time.replace("Z", "+00:00")) if reached.time else None
+    server.promote(lambda: connect(instance))
+    last_commit = datetime.fromisoformat(reached.time.replace("Z", "+00:00")) if reached.time else None
     return {
         "backup": backup.label,
         "repository": backup.repo,
         "bytes": backup.size,
         "reached_time": reached.time or "at the backup's end: nothing was committed since",
         "reached_lsn": reached.lsn,
-        "rpo": round((now - (newest or datetime.fromtimestamp(backup.stop, timezone.utc))).total_seconds(), 1),
-        "fetch_seconds": round(fetched, 1),
-        "recover_seconds": round(time.monotonic() - begin, 1),
+        "rpo": round((now - (last_commit or datetime.fromtimestamp(backup.stop, timezone.utc))).total_seconds(), 1),
+        "fetch_seconds": round(fetch_seconds, 1),
+        "recover_seconds": round(time.monotonic() - started, 1),
     }
 
 
-def examine(given: Mapping[str, Any]) -> tuple[dict[str, Any], list[str]]:
-    """Examine the restored server; figures and what is wrong."""
-    where = place(given)
-    begin, problems, counts = time.monotonic(), [], {"databases": 0, "tables": 0, "indexes": 0, "rows": 0}
-    session = connect(where)
+def examine(params: Mapping[str, Any]) -> tuple[dict[str, Any], list[str]]:
+    """Verify the restored server and return the metrics and the problems."""
+    instance = place(params)
+    started, problems, counts = time.monotonic(), [], {"databases": 0, "tables": 0, "indexes": 0, "rows": 0}
+    session = connect(instance)
     with session.cursor() as cursor:
         cursor.execute("SELECT datname FROM pg_database WHERE datallowconn AND NOT datistemplate ORDER BY datname")
         databases = [row[0] for row in cursor.fetchall()]
     session.close()
     for database in databases:
-        session = connect(where, database)
+        session = connect(instance, database)
         tables, indexes = server.query(session, _OBJECTS)
         with session.cursor() as cursor:
             cursor.execute(_TABLES)
@@ -100,17 +100,21 @@ def examine(given: Mapping[str, Any]) -> tuple[dict[str, Any], list[str]]:
         counts.update(
             databases=counts["databases"] + 1, tables=counts["tables"] + tables, indexes=counts["indexes"] + indexes
         )
-    problems += attempt("pg_amcheck", partial(check_structure, given, where))
-    for item in given["queries"]:
-        problems += attempt(f"{item['database']}: {item['query']}", partial(check_query, where, item))
-    for role, password in given["logins"].items():
-        problems += attempt(f"role {role}", partial(connect, where, user=role, password=password))
-    problems += attempt("a write", partial(write, where))
-    return {**counts, "queries": len(given["queries"]), "verify_seconds": round(time.monotonic() - begin, 1)}, problems
+    problems += attempt("pg_amcheck", partial(check_structure, params, instance))
+    for item in params["queries"]:
+        problems += attempt(f"{item['database']}: {item['query']}", partial(check_query, instance, item))
+    for role, password in params["logins"].items():
+        problems += attempt(f"role {role}", partial(connect, instance, user=role, password=password))
+    problems += attempt("write test", partial(write, instance))
+    return {
+        **counts,
+        "queries": len(params["queries"]),
+        "verify_seconds": round(time.monotonic() - started, 1),
+    }, problems
 
 
 def attempt(what: str, action: Callable[[], Any]) -> list[str]:
-    """Do one check; what is wrong."""
+    """Run one check and return its problems."""
     try:
         action()
     except driver.Error as error:
@@ -120,50 +124,50 @@ def attempt(what: str, action: Callable[[], Any]) -> list[str]:
     return []
 
 
-def check_structure(given: Mapping[str, Any], where: server.Place) -> None:
-    """Every index and every table, with the extension amcheck, which the restored copy gets for this."""
-    access = ["-h", where.sockets, "-p", str(where.port), "-U", "postgres"]
-    argv = [f"{where.bin}/pg_amcheck", *access, "--all", "--install-missing", "--jobs=2"]
-    done = run(argv, check=False, timeout=given["timeout"])
-    if done.status:
-        raise Failed(" ".join((done.out + done.err).split())[:1500])
+def check_structure(params: Mapping[str, Any], instance: server.Place) -> None:
+    """Check every index and table with amcheck, installing the extension in the restored databases if needed."""
+    access = ["-h", instance.sockets, "-p", str(instance.port), "-U", "postgres"]
+    argv = [f"{instance.bin}/pg_amcheck", *access, "--all", "--install-missing", "--jobs=2"]
+    result = run(argv, check=False, timeout=params["timeout"])
+    if result.status:
+        raise Failed(" ".join((result.out + result.err).split())[:1500])
 
 
-def check_query(where: server.Place, item: Mapping[str, str]) -> None:
-    """A query, and what its first value has to be."""
-    session = connect(where, item["database"])
+def check_query(instance: server.Place, item: Mapping[str, str]) -> None:
+    """Run a query and compare its first value with the expected one."""
+    session = connect(instance, item["database"])
     try:
         row = server.query(session, item["query"])
     finally:
         session.close()
     value = "no row" if not row else str(row[0])
     if value != item["expect"]:
-        raise Failed(f"is {value}, not {item['expect']}")
+        raise Failed(f"returned {value}, expected {item['expect']}")
 
 
-def write(where: server.Place) -> None:
-    """Write and read back."""
-    session = connect(where)
+def write(instance: server.Place) -> None:
+    """Write a row and read it back."""
+    session = connect(instance)
     try:
         server.query(session, "CREATE TABLE public.holdfast_drill AS SELECT 42 AS answer")
         if server.query(session, "SELECT answer FROM public.holdfast_drill") != (42,):
-            raise Failed("what was written is not read back")
+            raise Failed("the written row could not be read back")
         server.query(session, "DROP TABLE public.holdfast_drill")
     finally:
         session.close()
 
 
-def remove(given: Mapping[str, Any]) -> bool:
-    """Stop the server and remove its data; whether there was any."""
-    where = place(given)
-    server.stop(where)
-    there = as_owner.remove(Path(where.data))
+def remove(params: Mapping[str, Any]) -> bool:
+    """Stop the server, remove its data and return whether any data existed."""
+    instance = place(params)
+    server.stop(instance)
+    existed = as_owner.remove(Path(instance.data))
     shutil.rmtree(Path("/var/lib/holdfast") / UNIT, ignore_errors=True)
-    return there
+    return existed
 
 
-def refuse_member(given: Mapping[str, Any]) -> None:
-    """Raises Failed on a member of a cluster: a drill has no business beside a server that serves."""
+def refuse_member(params: Mapping[str, Any]) -> None:
+    """Raise Failed on a cluster member: a drill must not run next to a live server."""
     running = run(["systemctl", "is-active", "patroni.service"], check=False).out.strip()
-    if running == "active" or given["data_dir"].rstrip("/").endswith("/holdfast"):
-        raise Failed("this host is a member of a cluster; a drill needs a host that is none")
+    if running == "active" or params["data_dir"].rstrip("/").endswith("/holdfast"):
+        raise Failed("this host is a cluster member; run the drill on a host outside the cluster")

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The driver of PostgreSQL, which a host may lack: hosts that are only clients log in without it, see `login`."""
+"""Optional import of the PostgreSQL driver. Client-only hosts log in without it; see `login`."""
 
 from __future__ import annotations
 
@@ -29,18 +29,18 @@ __all__ = ["Error", "connect", "insist", "telling"]
 
 
 def insist(module: AnsibleModule) -> None:
-    """End the module with a message where the driver is missing."""
+    """Fail the module if the driver is not installed."""
     if connect is None:
         module.fail_json(msg=missing_required_lib("psycopg2"), exception=REASON)
 
 
 @contextmanager
 def telling(module: AnsibleModule) -> Iterator[None]:
-    """End the module with a message where something fails that works on a server's files and in its sessions."""
-    os.chdir("/")  # programs that run as postgres can't read the directory of the login
+    """Fail the module with a message if a file operation or database session raises an error."""
+    os.chdir("/")  # commands that run as postgres cannot read the login user's directory
     try:
         yield
     except Failed as error:
         module.fail_json(msg=f"postgresql: {error}")
     except Error as error:
-        module.fail_json(msg=f"postgresql: the session broke off: {str(error).strip()}")
+        module.fail_json(msg=f"postgresql: the database session failed: {str(error).strip()}")

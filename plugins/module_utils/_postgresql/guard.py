@@ -1,10 +1,10 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The guard of PostgreSQL with Patroni: leader, standbys and their lag, synchronous replication, pause.
+"""The guard for PostgreSQL with Patroni: leader, standbys and their lag, synchronous replication, pause.
 
-Patroni's answers: https://patroni.readthedocs.io/en/latest/rest_api.html. What it says of the cluster may be one loop
-old, and a dead member stays there until its lease runs out; so each member is asked too.
+REST API: https://patroni.readthedocs.io/en/latest/rest_api.html. Patroni's cluster view can be one HA loop out of date
+and lists a dead member until its lease expires, so each member is also queried directly.
 """
 
 from __future__ import annotations
@@ -25,18 +25,18 @@ from ansible_collections.holdfast.platform.plugins.module_utils._postgresql.patr
 
 LEADERS = ("leader", "standby_leader")
 SYNCHRONOUS = ("sync_standby", "quorum_standby")
-#: Seconds for the answer to a switchover or a restart, which Patroni gives when it is done, or when it stops waiting.
+#: Timeout in seconds for a switchover or restart request. Patroni responds when it finishes or stops waiting.
 LONG = 120
-#: What it says when it stops waiting for a switchover, which goes on (patroni/api.py, poll_failover_result).
+#: Patroni's response when it stops waiting for a switchover in progress (patroni/api.py, poll_failover_result).
 UNKNOWN = "status unknown"
 
 
 @dataclass(frozen=True)
 class Member:
-    """A member as the cluster (role, state, timeline, tags) and the member itself (the rest) tell.
+    """A member as reported by the cluster (role, state, timeline, tags) and by the member itself (other fields).
 
-    position is a byte position in the WAL: the leader's end, a standby's replayed one; None when unknown. error says
-    why the member did not answer.
+    position: byte offset in the WAL, the write position on the leader and the replay position on a standby; None if
+    unknown. error: why the member did not respond.
     """
 
     name: str
@@ -54,8 +54,11 @@ class Member:
 
 @dataclass(frozen=True)
 class State:
-    """One look: members by name (declared or live), limit is the largest fine lag in bytes, synchronous whether
-    commits wait for a standby, pause whether Patroni is told to do nothing; error when the cluster gave no answer."""
+    """A snapshot of the cluster state.
+
+    members: declared and live members by name. limit: maximum lag in bytes. synchronous: whether commits wait for a
+    standby. pause: whether Patroni is in maintenance mode. error: set if the cluster did not respond.
+    """
 
     members: Mapping[str, Member] = field(default_factory=dict)
     limit: int = 16 * 1024 * 1024
@@ -68,41 +71,41 @@ class State:
         return leaders[0] if len(leaders) == 1 else None
 
     def lag(self, member: Member) -> int | None:
-        """Bytes of WAL that a standby has not replayed yet; None when unknown."""
+        """Return the bytes of WAL that a standby has not replayed yet, or None if unknown."""
         leader = self._leader()
         if leader is None or leader.position is None or member.position is None:
             return None
         return max(0, leader.position - member.position)
 
     def _unfit(self, member: Member) -> str:
-        """Say why a member is not in service; empty when it is."""
+        """Return why a member is unhealthy, or an empty string if it is healthy."""
         leader = self._leader()
         if member.error:
             return f"{member.name} is down: {member.error}"
         if not member.role:
             return f"{member.name} is not in the cluster (it is down, or never joined)"
         if member.state != "running":
-            return f"{member.name} is {member.state or 'in no known state'}, not running"
+            return f"{member.name} is {member.state or 'in an unknown state'}, not running"
         if member.role in LEADERS:
             return ""
         if not member.streaming:
-            return f"{member.name} does not stream"
+            return f"{member.name} is not streaming"
         if leader and member.timeline != leader.timeline:
             return f"{member.name} is on timeline {member.timeline}, the leader on {leader.timeline}"
         lag = self.lag(member)
         if lag is None:
             return f"the lag of {member.name} is unknown"
         if lag > self.limit:
-            return Passing(f"{member.name} lags by {lag} bytes, and {self.limit} is the limit")
+            return Passing(f"{member.name} lags by {lag} bytes (limit: {self.limit})")
         return f"replay is paused on {member.name}" if member.paused else ""
 
     def down(self, name: str) -> bool:
-        """Tell whether PostgreSQL does not run on the member."""
+        """Return whether PostgreSQL is not running on the member."""
         member = self.members.get(name, Member(name))
         return bool(member.error) or member.state != "running"
 
     def leads(self, name: str) -> bool:
-        """Tell whether the member holds the leader's lease."""
+        """Return whether the member holds the leader lease."""
         leader = self._leader()
         return leader is not None and leader.name == name
 
@@ -110,25 +113,25 @@ class State:
         return [name for name, member in self.members.items() if member.role in SYNCHRONOUS and not member.error]
 
     def reasons(self, name: str) -> list[str]:
-        """Say why the member may not stop now."""
+        """Return the reasons why the member must not stop now."""
         if self.down(name):
             return []
         if self.error:
-            return [f"the cluster can't be read: {self.error}"]
-        found = [] if self._leader() else ["no member is the one leader"]
+            return [f"cannot read the cluster state: {self.error}"]
+        problems = [] if self._leader() else ["the cluster does not have exactly one leader"]
         if self.pause:
-            found.append("Patroni is paused: nobody takes over when the leader dies")
+            problems.append("Patroni is paused, so there is no automatic failover")
         others = [member for other, member in sorted(self.members.items()) if other != name]
-        found += [reason for member in others if (reason := self._unfit(member))]
+        problems += [reason for member in others if (reason := self._unfit(member))]
         if self.synchronous and others and not self._standbys():
-            found.append("there is no synchronous standby: a commit is on one member only")
+            problems.append("there is no synchronous standby: commits are acknowledged by one member only")
         if self.leads(name) and others and not self.successor(name):
-            found.append(f"{name} leads, and no standby could take over")
-        return found
+            problems.append(f"{name} is the leader, and no standby is eligible for a switchover")
+        return problems
 
     def successor(self, name: str) -> str:
-        """Name the standby that takes over with the least to replay; a synchronous one where commits wait for one."""
-        fit = [
+        """Return the switchover candidate with the least WAL to replay; in synchronous mode, a synchronous standby."""
+        candidates = [
             member
             for other, member in sorted(self.members.items())
             if other != name
@@ -137,102 +140,104 @@ class State:
             and (not self.synchronous or member.role in SYNCHRONOUS)
             and not self._unfit(member)
         ]
-        best = min(fit, key=lambda member: (member.pending_restart, self.lag(member) or 0), default=None)
+        best = min(candidates, key=lambda member: (member.pending_restart, self.lag(member) or 0), default=None)
         return best.name if best else ""
 
     def missing(self, name: str, before: State) -> list[str]:
-        """Say what the member still lacks: it streams (or leads), its lag is small, and as many standbys acknowledge
-        commits as before."""
+        """Return the unmet conditions for the member to count as recovered.
+
+        It must be streaming (or the leader) with little lag, and as many standbys must be synchronous as before.
+        """
         if self.error:
             return [self.error]
-        found = [] if self._leader() else ["no member is the one leader"]
-        found += [reason for reason in [self._unfit(self.members.get(name, Member(name)))] if reason]
+        problems = [] if self._leader() else ["the cluster does not have exactly one leader"]
+        problems += [reason for reason in [self._unfit(self.members.get(name, Member(name)))] if reason]
         if self.synchronous and len(self._standbys()) < len(before._standbys()):
-            found.append(f"{len(self._standbys())} of {len(before._standbys())} synchronous standbys are back")
-        return found
+            problems.append(f"{len(self._standbys())} of {len(before._standbys())} synchronous standbys are back")
+        return problems
 
 
 Answers = Mapping[str, Union[Mapping[str, Any], str]]
 
 
 def by_address(cluster: Mapping[str, Any], urls: Mapping[str, str], answers: Answers) -> dict[str, Mapping[str, Any]]:
-    """What `GET /cluster` says of each member, by the name that urls has for its address, else by its own.
+    """Index the members of `GET /cluster` by the name that `urls` has for their address, or else by their own name.
 
-    Patroni takes a host's new name when it starts; then the old one stays in the list until its lease has run out.
+    Patroni picks up a renamed host's new name at startup. The old name stays listed until its lease expires.
     """
     names = {url.rstrip("/"): name for name, url in urls.items()}
-    found: dict[str, Mapping[str, Any]] = {}
+    members: dict[str, Mapping[str, Any]] = {}
     for member in cluster.get("members", ()):
         name = names.get(str(member.get("api_url")).removesuffix("/patroni"), str(member["name"]))
-        own = answers.get(name)
-        if name not in found or (not isinstance(own, str) and own and member["name"] == _runs_as(own)):
-            found[name] = member
-    return found
+        status = answers.get(name)
+        if name not in members or (not isinstance(status, str) and status and member["name"] == _runs_as(status)):
+            members[name] = member
+    return members
 
 
 def _runs_as(own: Mapping[str, Any]) -> str:
-    """Return the name by which a member's Patroni runs, from its own `GET /patroni`; empty before Patroni 3.1."""
+    """Return the name that Patroni runs under, from the member's `GET /patroni`; empty before Patroni 3.1."""
     return str(own.get("patroni", {}).get("name", ""))
 
 
 def merge(listed: Mapping[str, Mapping[str, Any]], answers: Answers) -> dict[str, Member]:
-    """Members from `GET /cluster` (by name) and each one's own `GET /patroni` (a text when it did not answer)."""
+    """Merge `GET /cluster` (by name) with each member's `GET /patroni` (an error string if it did not respond)."""
     members = {}
     for name in sorted({*listed, *answers}):
-        seen, own = listed.get(name, {}), answers.get(name, "its address is not declared")
-        if isinstance(own, str):
-            members[name] = Member(name, role=seen.get("role", ""), error=own)
+        entry, status = listed.get(name, {}), answers.get(name, "its address is not declared")
+        if isinstance(status, str):
+            members[name] = Member(name, role=entry.get("role", ""), error=status)
             continue
-        xlog, tags = own.get("xlog", {}), seen.get("tags", {})
-        streams = own.get("replication_state", seen.get("state")) == "streaming"
+        xlog, tags = status.get("xlog", {}), entry.get("tags", {})
+        streams = status.get("replication_state", entry.get("state")) == "streaming"
         position = xlog.get("location", xlog.get("replayed_location"))
         members[name] = Member(
             name,
-            role=seen.get("role", ""),
-            state=own.get("state", ""),
+            role=entry.get("role", ""),
+            state=status.get("state", ""),
             streaming=streams,
-            timeline=own.get("timeline"),
+            timeline=status.get("timeline"),
             position=position if isinstance(position, int) else None,
             paused=bool(xlog.get("paused")),
             failover=not tags.get("nofailover"),
-            pending=own.get("pending_restart_reason") or {},
-            pending_restart=bool(own.get("pending_restart")),
+            pending=status.get("pending_restart_reason") or {},
+            pending_restart=bool(status.get("pending_restart")),
         )
     return members
 
 
 class Adapter:
-    """Reaches every member's REST interface; urls maps their names to base URLs."""
+    """Guard adapter for the members' REST APIs; `urls` maps member names to base URLs."""
 
     units = frozenset(("patroni.service",))
     leaders = False
 
     def __init__(self, client: Client, urls: Mapping[str, str], limit: int) -> None:
-        """Keep how to reach the members, and the largest fine lag in bytes."""
+        """Store the client, the member URLs and the maximum lag in bytes."""
         self.client, self.urls, self.limit = client, dict(urls), limit
         self._names: dict[str, str] = {}
 
     def load(self) -> State:
-        """Ask the cluster, then each member."""
-        answers: dict[str, Mapping[str, Any] | str] = {}
+        """Query the cluster and each member."""
+        responses: dict[str, Mapping[str, Any] | str] = {}
         for name, url in self.urls.items():
             try:
-                answers[name] = self.client.request(url, "/patroni")
+                responses[name] = self.client.request(url, "/patroni")
             except (AbsentError, FailedError) as error:
-                answers[name] = str(error)
+                responses[name] = str(error)
         try:
             url, cluster = self.client.first("/cluster")
             config = self.client.request(url, "/config")
         except (AbsentError, FailedError, UnavailableError) as error:
-            return State(merge({}, answers), self.limit, error=str(error))
-        listed = by_address(cluster, self.urls, answers)
+            return State(merge({}, responses), self.limit, error=str(error))
+        listed = by_address(cluster, self.urls, responses)
         self._names = {name: str(member["name"]) for name, member in listed.items()}
         for name, member in listed.items():
-            if name not in answers and member.get("api_url"):
-                answers[name] = self._own(member["api_url"])
+            if name not in responses and member.get("api_url"):
+                responses[name] = self._own(member["api_url"])
         mode = str(config.get("synchronous_mode", "off")).lower()
         return State(
-            merge(listed, answers),
+            merge(listed, responses),
             self.limit,
             synchronous=mode not in ("off", "false", "none", "0"),
             pause=bool(cluster.get("pause")),
@@ -240,27 +245,27 @@ class Adapter:
 
     def _own(self, api_url: str) -> Mapping[str, Any] | str:
         try:
-            answer: Mapping[str, Any] = self.client.request(api_url.removesuffix("/patroni"), "/patroni")
+            response: Mapping[str, Any] = self.client.request(api_url.removesuffix("/patroni"), "/patroni")
         except (AbsentError, FailedError) as error:
             return str(error)
-        return answer
+        return response
 
     def hand_over(self, name: str, successor: str) -> None:
-        """Ask for a switchover from name to successor. The cluster tells when it has ended."""
+        """Request a switchover from `name` to `successor`; poll the cluster state for completion."""
         leader, candidate = (self._names.get(one, one) for one in (name, successor))
         self._ask(self.urls[name], "/switchover", {"leader": leader, "candidate": candidate})
 
     def restart(self, name: str) -> None:
-        """Let the member's Patroni restart PostgreSQL, when it waits for that. The cluster tells when it has ended."""
+        """Have Patroni restart PostgreSQL if a restart is pending; poll the cluster state for completion."""
         self._ask(self.urls[name], "/restart", {"restart_pending": True})
 
     def overdue(self, name: str) -> dict[str, str]:
-        """Restart a Patroni that runs by another name, which it gives up only when it starts anew."""
+        """Request a restart if Patroni runs under an old name, which only a restart changes."""
         try:
-            own = self.client.request(self.urls[name], "/patroni")
-        except (AbsentError, FailedError):  # it does not run, or its certificate is not there yet
+            status = self.client.request(self.urls[name], "/patroni")
+        except (AbsentError, FailedError):  # Patroni is not running, or its certificate does not exist yet
             return {}
-        return {} if _runs_as(own) in ("", name) else {"patroni.service": "restart"}
+        return {} if _runs_as(status) in ("", name) else {"patroni.service": "restart"}
 
     def _ask(self, url: str, path: str, body: Mapping[str, object]) -> None:
         try:
@@ -269,11 +274,11 @@ class Adapter:
             return
         except (AbsentError, FailedError) as error:
             if UNKNOWN not in str(error):
-                raise Failed(f"Patroni did not carry out {path}: {error}") from error
+                raise Failed(f"Patroni request {path} failed: {error}") from error
 
 
 def client(given: Mapping[str, Any]) -> Client:
-    """Make a client of the members' Patroni out of the option `guard`."""
+    """Create a Patroni client from the `guard` option."""
     access = given["access"]
     return Client(
         list(given["members"].values()),
@@ -285,9 +290,9 @@ def client(given: Mapping[str, Any]) -> Client:
     )
 
 
-def made(given: Mapping[str, Any]) -> Adapter:
-    """Make the adapter out of it."""
-    return Adapter(client(given), given["members"], given["lag"])
+def made(options: Mapping[str, Any]) -> Adapter:
+    """Create the adapter from the `guard` option."""
+    return Adapter(client(options), options["members"], options["lag"])
 
 
 GUARDS = {"postgresql": made}

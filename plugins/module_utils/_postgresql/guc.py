@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Values of PostgreSQL settings: when two spellings mean the same.
+"""Comparison of PostgreSQL setting values that can be spelled in several ways.
 
 Sources: PostgreSQL manual, section "Parameter Names and Values"; `src/backend/utils/misc/guc.c` for the units.
 """
@@ -22,16 +22,16 @@ _UNITS = {
 _QUANTITY = re.compile(r"([+-]?\d+(?:\.\d+)?)\s*([A-Za-z]*)")
 _WORDS = {"on": True, "true": True, "yes": True, "off": False, "false": False, "no": False}
 
-#: What a value becomes before it is compared: a truth, a number, an amount of memory or time, or text.
+#: Normalized value for comparison: a boolean, a number, an amount of memory or time, or a string.
 Canonical = tuple[str, Union[bool, Fraction, str]]
 
 
 def canonical(value: object, unit: str = "") -> Canonical:
     """Return the comparable form of a setting's value.
 
-    `on`, `true` and `yes` are one value, so are `256MB` and `262144kB`, `1min` and `60s`, `10` and `"10"`.
-    unit: what a bare number of the setting is counted in, as pg_settings tells (`8kB`, `ms`). Without it, a number
-    equals only another bare one: which unit it would have is known to the server alone.
+    `on`, `true` and `yes` are equal, as are `256MB` and `262144kB`, `1min` and `60s`, `10` and `"10"`.
+    unit: the setting's base unit from pg_settings (`8kB`, `ms`). Without it, a bare number equals only another bare
+    number, because only the server knows the base unit.
     """
     if isinstance(value, bool):
         return "bool", value
@@ -41,29 +41,29 @@ def canonical(value: object, unit: str = "") -> Canonical:
     match = _QUANTITY.fullmatch(text)
     if match is None:
         return "text", text
-    number, own = Fraction(match[1]), match[2]
-    if not own:
-        own = unit.lstrip("0123456789")
-        number *= int(unit[: len(unit) - len(own)] or 1)
+    number, suffix = Fraction(match[1]), match[2]
+    if not suffix:
+        suffix = unit.lstrip("0123456789")
+        number *= int(unit[: len(unit) - len(suffix)] or 1)
     for kind, units in _UNITS.items():
-        if own in units:
-            return kind, number * units[own]
+        if suffix in units:
+            return kind, number * units[suffix]
     return "text", text
 
 
 def same(one: object, other: object, unit: str = "") -> bool:
-    """Tell whether two values of a setting mean the same; unit is that of a bare number."""
+    """Return whether two values of a setting are equivalent; `unit` applies to bare numbers."""
     return canonical(one, unit) == canonical(other, unit)
 
 
 def number(value: object) -> Fraction | None:
-    """Return the amount that a value stands for (bytes, microseconds or plain), None when it is no amount."""
+    """Return the value as a number (bytes, microseconds or unitless), or None if it is not numeric."""
     kind, amount = canonical(value)
     return Fraction(amount) if kind != "text" else None
 
 
 def render(value: object) -> str:
-    """Return the spelling that is stored: PostgreSQL's own for truths, the text as it is for the rest."""
+    """Return the value as it is stored: `on` or `off` for a boolean, otherwise unchanged."""
     if isinstance(value, bool):
         return "on" if value else "off"
     return str(value)

@@ -1,9 +1,9 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Is a Patroni cluster as it should be?
+"""Health checks for a Patroni cluster.
 
-`judge_cluster` decides from Patroni's view, `judge_client` from what a client sees.
+`check_cluster` evaluates Patroni's view, and `check_client` evaluates a client connection.
 """
 
 from __future__ import annotations
@@ -20,7 +20,7 @@ SYNCHRONOUS = ("sync_standby", "quorum_standby")
 
 @dataclass(frozen=True)
 class Wish:
-    """What was declared: names of the members, whether commits wait for a standby, the largest fine lag in bytes."""
+    """The declared cluster: member names, whether commits wait for a standby, and the maximum lag in bytes."""
 
     members: Sequence[str]
     synchronous: bool
@@ -29,9 +29,9 @@ class Wish:
 
 @dataclass(frozen=True)
 class Seen:
-    """What one client connection showed: whether the server is a replica, and settings as PostgreSQL shows them.
+    """The result of a client connection: whether the server is a replica, and its settings as PostgreSQL shows them.
 
-    units: what bare numbers of a setting are counted in.
+    units: the base unit of each setting.
     """
 
     replica: bool
@@ -39,10 +39,10 @@ class Seen:
     units: Mapping[str, str] = field(default_factory=dict)
 
 
-def judge_cluster(wish: Wish, cluster: Mapping[str, Any]) -> list[str]:
-    """What is wrong in Patroni's answer to `GET /cluster`, in words; empty when nothing is.
+def judge_cluster(expected: Wish, cluster: Mapping[str, Any]) -> list[str]:
+    """Return the problems in Patroni's response to `GET /cluster`.
 
-    The answer's shape: https://patroni.readthedocs.io/en/latest/rest_api.html, section Cluster status endpoints.
+    Response format: https://patroni.readthedocs.io/en/latest/rest_api.html, section Cluster status endpoints.
     """
     members = {member["name"]: member for member in cluster.get("members", ())}
     leaders = [name for name, member in members.items() if member.get("role") in LEADERS]
@@ -50,17 +50,19 @@ def judge_cluster(wish: Wish, cluster: Mapping[str, Any]) -> list[str]:
     if len(leaders) != 1:
         problems.append(f"{len(leaders)} leaders: {', '.join(leaders) or 'nobody'}")
     timelines = {members[name].get("timeline") for name in leaders}
-    for name in wish.members:
+    for name in expected.members:
         if name not in members:
             problems.append(f"{name} is not a member of the cluster (it is down, or never joined)")
             continue
-        problems.extend(_judge_member(name, members[name], leader=name in leaders, timelines=timelines, lag=wish.lag))
-    problems.extend(f"{name} is a member, and nobody declared it" for name in members if name not in wish.members)
+        problems.extend(
+            _judge_member(name, members[name], leader=name in leaders, timelines=timelines, lag=expected.lag)
+        )
+    problems.extend(f"{name} is a member but is not declared" for name in members if name not in expected.members)
     standbys = [name for name, member in members.items() if member.get("role") in SYNCHRONOUS]
-    if wish.synchronous and len(wish.members) > 1 and not standbys:
-        problems.append("no synchronous standby: a commit is on one member only")
+    if expected.synchronous and len(expected.members) > 1 and not standbys:
+        problems.append("no synchronous standby: commits are acknowledged by one member only")
     if cluster.get("pause"):
-        problems.append("Patroni is paused: nobody takes over when the leader dies")
+        problems.append("Patroni is paused, so there is no automatic failover")
     return problems
 
 
@@ -69,27 +71,27 @@ def _judge_member(
 ) -> Iterable[str]:
     state = member.get("state")
     if state not in (("running", "streaming") if leader else ("streaming",)):  # the leader of a standby cluster streams
-        yield f"{name} is {state or 'in no known state'}, not {'running' if leader else 'streaming'}"
+        yield f"{name} is {state or 'in an unknown state'}, not {'running' if leader else 'streaming'}"
     elif timelines and member.get("timeline") not in timelines:
         yield f"{name} is on timeline {member.get('timeline')}, the leader on {', '.join(map(str, timelines))}"
-    behind = member.get("lag", 0)
-    if not leader and (not isinstance(behind, int) or behind > lag):
-        yield f"{name} lags by {behind} bytes" if isinstance(behind, int) else f"the lag of {name} is unknown"
+    member_lag = member.get("lag", 0)
+    if not leader and (not isinstance(member_lag, int) or member_lag > lag):
+        yield f"{name} lags by {member_lag} bytes" if isinstance(member_lag, int) else f"the lag of {name} is unknown"
     if member.get("pending_restart"):
-        yield f"{name} has to be restarted for parameters that were changed"
+        yield f"{name} has a pending restart for changed parameters"
 
 
 def judge_client(path: str, seen: Seen | str, *, replica: bool, settings: Mapping[str, object]) -> list[str]:
-    """What is wrong with one client connection; seen is what it showed, or why it failed.
+    """Return the problems of one client connection; `seen` is its result or its error message.
 
-    A setting that should be a number may be given as one.
+    The expected value of a numeric setting may be passed as a number.
     """
     if isinstance(seen, str):
         return [f"{path}: {seen}"]
     problems = []
     if seen.replica is not replica:
-        there, wanted = ("replica", "leader") if seen.replica else ("leader", "replica")
-        problems.append(f"{path} leads to a {there}, not to a {wanted}")
+        actual, expected = ("replica", "leader") if seen.replica else ("leader", "replica")
+        problems.append(f"{path} routes to a {actual}, not to a {expected}")
     for name, value in settings.items():
         if not guc.same(seen.settings.get(name), value, seen.units.get(name) or ""):
             problems.append(f"{path}: {name} is {seen.settings.get(name)!r}, not {str(value)!r}")

@@ -1,13 +1,13 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What others have through a role that is about to lose it.
+"""Preservation of dependent grants when their grantor loses a privilege or membership.
 
-Who may grant a privilege or a membership hands it on, and others then have theirs through him: PostgreSQL takes it from
-him only together with what he handed on, and an owner's REVOKE leaves what another role has granted. So before a role
-loses something, those who keep theirs get it from the owner. Who may do what is the same before and after.
+A role with the grant or admin option can pass a privilege or membership on. PostgreSQL revokes it from that role only
+together with the dependent grants, and the owner's REVOKE does not affect grants made by other roles. So before a role
+loses a privilege, the owner regrants it to the roles that keep it. Their effective privileges do not change.
 
-Sources: the manual's pages of GRANT and REVOKE; since PostgreSQL 16 memberships know who granted them.
+Sources: GRANT and REVOKE in the PostgreSQL manual. Since PostgreSQL 16, memberships track their grantor.
 """
 
 from __future__ import annotations
@@ -17,47 +17,47 @@ from collections.abc import Collection, Iterator
 from ansible_collections.holdfast.platform.plugins.module_utils._postgresql.model import Desired, Server
 from ansible_collections.holdfast.platform.plugins.module_utils._postgresql.sql import Statement, grantee, ident, plain
 
-#: Since this server version a membership knows who granted it, and one superuser can't revoke another's without a word.
+#: From this version, memberships track their grantor, and a superuser must name it to revoke another role's grant.
 GRANTED_BY_SINCE = 160000
 
 
 class Heirs:
-    """Hands privileges on objects over to the owner, each one once in a plan."""
+    """Regrants object privileges from the owner, each at most once per plan."""
 
     def __init__(self, server: Server) -> None:
-        """Keep what is there; nothing is handed over yet."""
+        """Store the current server state."""
         self.server = server
         self._done: set[tuple[str, str, str]] = set()
 
     def before(
         self, database: str, role: str, target: str | None = None, privileges: Collection[str] = ()
     ) -> Iterator[Statement]:
-        """Yield what has to be done before role loses privileges on target; without one, all that it has there."""
+        """Yield the statements needed before `role` loses `privileges` on `target`, or all privileges if it is None."""
         contents = self.server.contents.get(database)
         for item in contents.delegated if contents else ():
             key = database, item.target, item.privilege
-            concerned = target is None or (item.target == target and item.privilege in privileges)
-            if role not in item.holders or not concerned or key in self._done:
+            affected = target is None or (item.target == target and item.privilege in privileges)
+            if role not in item.holders or not affected or key in self._done:
                 continue
             self._done.add(key)
-            what = f"{item.privilege} ON {item.target}"
-            passing = ", ".join(grantee(name) for name, grants in sorted(item.holders.items()) if grants)
+            clause = f"{item.privilege} ON {item.target}"
+            with_grant_option = ", ".join(grantee(name) for name, grants in sorted(item.holders.items()) if grants)
             others = ", ".join(grantee(name) for name, grants in sorted(item.holders.items()) if not grants)
-            if passing:
-                yield plain(f"REVOKE GRANT OPTION FOR {what} FROM {passing} CASCADE", database)
-                yield plain(f"GRANT {what} TO {passing} WITH GRANT OPTION", database)
+            if with_grant_option:
+                yield plain(f"REVOKE GRANT OPTION FOR {clause} FROM {with_grant_option} CASCADE", database)
+                yield plain(f"GRANT {clause} TO {with_grant_option} WITH GRANT OPTION", database)
             if others:
-                yield plain(f"GRANT {what} TO {others}", database)
+                yield plain(f"GRANT {clause} TO {others}", database)
 
 
 def _stays(desired: Desired, name: str, group: str) -> bool:
-    """Tell whether a role that is a member of group stays one."""
+    """Return whether a current member of `group` keeps its membership."""
     role = desired.roles.get(name)
     return name not in desired.absent_roles and (role is None or group in role.member_of)
 
 
 def _lost(server: Server, desired: Desired, name: str, group: str) -> list[str]:
-    """Return those who granted name its membership in group, and lose their own."""
+    """Return the grantors of the membership of `name` in `group` that lose their own membership."""
     return [
         grantor
         for grantor in sorted(server.roles[name].member_of[group])
@@ -66,22 +66,22 @@ def _lost(server: Server, desired: Desired, name: str, group: str) -> list[str]:
 
 
 def memberships(server: Server, desired: Desired) -> Iterator[Statement]:
-    """Yield the memberships that stay, and would go with those who granted them."""
+    """Yield regrants for memberships that must stay but would be revoked along with their grantor's."""
     for name, role in sorted(server.roles.items()) if server.version >= GRANTED_BY_SINCE else ():
         for group, grants in sorted(role.member_of.items()):
             lost = _lost(server, desired, name, group)
             options = frozenset[str]().union(*grants.values())
             if name in desired.roles:
                 options = options - {"INHERIT"} | ({"INHERIT"} if desired.roles[name].attributes.inherit else set())
-            left = frozenset[str]().union(*(grants[grantor] for grantor in grants.keys() - lost))
-            if lost and _stays(desired, name, group) and (len(lost) == len(grants) or options - left):
-                words = ", ".join(f"{word} {str(word in options).upper()}" for word in ("ADMIN", "INHERIT", "SET"))
-                yield plain(f"GRANT {ident(group)} TO {ident(name)} WITH {words}")
+            remaining = frozenset[str]().union(*(grants[grantor] for grantor in grants.keys() - lost))
+            if lost and _stays(desired, name, group) and (len(lost) == len(grants) or options - remaining):
+                clauses = ", ".join(f"{word} {str(word in options).upper()}" for word in ("ADMIN", "INHERIT", "SET"))
+                yield plain(f"GRANT {ident(group)} TO {ident(name)} WITH {clauses}")
 
 
 def granted_by(server: Server, grantor: str, group: str | None = None) -> Iterator[Statement]:
-    """Yield the end of the memberships that a role has granted; only those in group, when one is named."""
+    """Yield revocations of the memberships that `grantor` granted, limited to `group` if set."""
     for name, role in sorted(server.roles.items()) if server.version >= GRANTED_BY_SINCE else ():
-        for known, grants in sorted(role.member_of.items()):
-            if grantor in grants and group in (None, known):
-                yield plain(f"REVOKE {ident(known)} FROM {ident(name)} GRANTED BY {ident(grantor)} CASCADE")
+        for granted_group, grants in sorted(role.member_of.items()):
+            if grantor in grants and group in (None, granted_group):
+                yield plain(f"REVOKE {ident(granted_group)} FROM {ident(name)} GRANTED BY {ident(grantor)} CASCADE")

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The backups of PostgreSQL and the window for point-in-time recovery. It needs no running server."""
+"""Listing of PostgreSQL backups and the point-in-time recovery window. No running server is needed."""
 
 from __future__ import annotations
 
@@ -24,9 +24,9 @@ SEGMENT_BYTES = 16 * 1024 * 1024
 def window(
     backups: Sequence[choice.Backup], lineage: choice.Lineage, archived: Mapping[str, float]
 ) -> tuple[float, float] | None:
-    """Return from when to when any point can be restored; None when no backup has unbroken WAL behind it.
+    """Return the start and end of the recovery window, or None if no backup is followed by continuous WAL.
 
-    archived: the time at which each WAL segment was archived, by its name. Retention keeps weekly backups without the
+    archived: the archive time of each WAL segment, by segment name. Retention keeps weekly backups without the
     WAL between them, so the window starts at the first backup after the last gap.
     """
     times: dict[int, float] = {}
@@ -46,26 +46,26 @@ def window(
 
 
 def _archived(place: recovery.Place, archives: Sequence[str]) -> dict[str, float]:
-    found = {}
+    times = {}
     for archive in archives:
         argv = place.pgbackrest("--output=json", "--recurse", "repo-ls", f"archive/{place.stanza}/{archive}")
         for path, entry in json.loads(run(argv, timeout=120).out).items():
             if segment := SEGMENT.search(path):
-                found[segment[1]] = float(entry["time"])
-    return found
+                times[segment[1]] = float(entry["time"])
+    return times
 
 
 def _read(stanza: str, store: str) -> Repository:
     place = recovery.Place("", "", "", stanza, config=f"/etc/pgbackrest/stores/{store}.conf")
     try:
-        stock = recovery.information(place, choice.Target())
-        (held,) = stock.repositories
-        if held.problem or not stock.backups:
-            return Repository(store, stanza, error=held.problem)
-        system = max(stock.backups, key=lambda one: one.stop).system
-        own = [one for one in stock.backups if one.system == system]
-        lineage = stock.lineages.get(system, choice.Lineage(1))
-        span = window(own, lineage, _archived(place, held.archives.get(system, ())))
+        catalog = recovery.information(place, choice.Target())
+        (repository,) = catalog.repositories
+        if repository.problem or not catalog.backups:
+            return Repository(store, stanza, error=repository.problem)
+        system = max(catalog.backups, key=lambda one: one.stop).system
+        backups = [one for one in catalog.backups if one.system == system]
+        lineage = catalog.lineages.get(system, choice.Lineage(1))
+        span = window(backups, lineage, _archived(place, repository.archives.get(system, ())))
     except Failed as error:
         return Repository(store, stanza, error=str(error))
 
@@ -73,19 +73,23 @@ def _read(stanza: str, store: str) -> Repository:
         if one.system != system:
             return f"of the previous cluster {one.system}"
         return (
-            "damaged pages" if one.damaged else "" if stock.holds(one) else f"on the abandoned timeline {one.timeline}"
+            "damaged pages"
+            if one.damaged
+            else ""
+            if catalog.holds(one)
+            else f"on the abandoned timeline {one.timeline}"
         )
 
-    return Repository(store, stanza, [Backup(one.label, one.stop, note(one)) for one in stock.backups], window=span)
+    return Repository(store, stanza, [Backup(one.label, one.stop, note(one)) for one in catalog.backups], window=span)
 
 
 def repositories(_service: str) -> list[Repository]:
-    """List each repository by itself, so that one which is down delays no other."""
+    """List the repositories in parallel, so that an unreachable one does not delay the others."""
     if not SETTINGS.exists():
         return []
-    given = json.loads(SETTINGS.read_text(encoding="utf-8"))
+    settings = json.loads(SETTINGS.read_text(encoding="utf-8"))
     with ThreadPoolExecutor() as pool:
-        return list(pool.map(lambda store: _read(given["stanza"], store), given["stores"]))
+        return list(pool.map(lambda store: _read(settings["stanza"], store), settings["stores"]))
 
 
 LISTINGS = {"postgresql": repositories}

@@ -1,9 +1,9 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Read a PostgreSQL server into `Server`, and carry statements out. The only part that talks.
+"""Read a PostgreSQL server's state into `Server`, and execute statements. This is the only layer that does I/O.
 
-psycopg2 comes in through the `connect` function that the module gives, so this file needs nothing of it.
+The Ansible module passes in a `connect` function, so this file does not import psycopg2.
 """
 
 from __future__ import annotations
@@ -29,22 +29,22 @@ from ansible_collections.holdfast.platform.plugins.module_utils._postgresql.mode
 )
 from ansible_collections.holdfast.platform.plugins.module_utils._postgresql.sql import Statement
 
-#: Opens a connection to one database; None is the one that cluster-wide statements run in.
+#: Opens a connection to a database; None selects the database for cluster-wide statements.
 Connect = Callable[[Optional[str]], Any]
 
-#: Sessions on every member that answers, one after the other, with its address.
+#: Yields the address of each reachable member with a session on it.
 Members = Callable[[], Iterable[tuple[str, Any]]]
 
-#: Session settings. A statement with a verifier in it is written to no log, and waits for no lock for long: behind
-#: a waiting ALTER every other client would queue up.
+#: Session settings. They keep statements with password verifiers out of the logs, and limit lock waits, because a
+#: blocked ALTER would block every other client.
 OPTIONS = (
     "-c log_statement=none -c log_min_duration_statement=-1 -c log_min_error_statement=panic "
     "-c pg_stat_statements.track_utility=off -c lock_timeout=15s -c search_path=public -c client_encoding=UTF8"
 )
-#: One run at a time: key of the advisory lock ("holdfast" in ASCII, cut to 63 bits).
+#: Key of the advisory lock that serializes runs ("holdfast" in ASCII, truncated to 63 bits).
 _LOCK = int.from_bytes(b"holdfast", "big") & (2**63 - 1)
 
-#: SQLSTATE of a setting's value that the server does not take.
+#: SQLSTATE for an invalid setting value.
 _INVALID_VALUE = "22023"
 
 _ACL = """(
@@ -75,13 +75,13 @@ _AVAILABLE = "SELECT name, array_agg(version) FROM pg_available_extension_versio
 _SCHEMAS = f"""
 SELECT n.nspname, pg_get_userbyid(n.nspowner), {_ACL.format(acl="n.nspacl", kind="n", owner="n.nspowner")}
 FROM pg_namespace n WHERE n.nspname !~ '^pg_(toast|temp)'
-"""  # noqa: S608 - no outside text in it
+"""  # noqa: S608 - no external input
 
 _EXTENSIONS = """
 SELECT e.extname, n.nspname, e.extversion FROM pg_extension e JOIN pg_namespace n ON n.oid = e.extnamespace
 """
 
-# GRANT knows no ORDER BY among the arguments of an aggregate: it wants the types alone.
+# GRANT does not accept ORDER BY in an aggregate's argument list, only the types.
 _ROUTINE = """format('%%I.%%I(%%s)', n.nspname, p.proname,
     CASE p.prokind WHEN 'a' THEN oidvectortypes(p.proargtypes) ELSE pg_get_function_identity_arguments(p.oid) END)"""
 
@@ -96,7 +96,7 @@ UNION ALL
 SELECT 'functions', n.nspname, p.proname, {_ROUTINE},
     pg_get_userbyid(p.proowner), {_ACL.format(acl="p.proacl", kind="f", owner="p.proowner")}
 FROM pg_proc p JOIN pg_namespace n ON n.oid = p.pronamespace WHERE n.nspname = ANY(%(schemas)s)
-"""  # noqa: S608 - no outside text in it
+"""  # noqa: S608 - no external input
 
 _DEFAULTS = """
 SELECT pg_get_userbyid(d.defaclrole), n.nspname,
@@ -123,7 +123,7 @@ FROM (
 WHERE a.grantee <> o.owner AND EXISTS (
     SELECT FROM aclexplode(o.acl) x WHERE x.grantor <> o.owner AND x.privilege_type = a.privilege_type)
 GROUP BY 1, 2, 3 ORDER BY 1, 2, 3
-"""  # noqa: S608 - no outside text in it
+"""  # noqa: S608 - no external input
 
 _USER_OBJECTS = """
 SELECT count(*) FROM (
@@ -150,7 +150,7 @@ GROUP BY 1, 2, 3
 
 
 class ServerError(Exception):
-    """The server can't be reached, or refused something. What stood before it in other databases is done."""
+    """The server is unreachable or rejected a statement. Earlier statements in other databases are committed."""
 
 
 def _acl(pairs: Iterable[Sequence[str]]) -> Acl:
@@ -181,14 +181,14 @@ def _session(connect: Connect, database: str | None) -> Iterator[Any]:
 
 
 def read(connect: Connect, desired: Desired, members: Members = tuple) -> Server:
-    """Read all that the plan needs, in a few queries: one session for the cluster, one for each database concerned.
+    """Read the state that the plan needs, with one session for the cluster and one per affected database.
 
-    Members are asked only when a database with a locale or an extension is to be made.
+    The members are queried only if a database with a locale, or an extension, must be created.
     """
     with _session(connect, None) as connection:
         version, user = connection.server_version, _rows(connection, "SELECT current_user")[0][0]
         if not _rows(connection, "SELECT rolsuper FROM pg_roles WHERE rolname = current_user")[0][0]:
-            # Passwords can't be read then; validate() says what is wrong.
+            # Only a superuser can read passwords; validate() reports the problem.
             return Server(version, user, {user: ActualRole(Attributes())}, {}, {}, {})
         roles = {row[0]: _role(row) for row in _rows(connection, _ROLES, [sorted(desired.roles)])}
         databases = {row[0]: _database(row) for row in _rows(connection, _databases_sql(version))}
@@ -199,29 +199,29 @@ def read(connect: Connect, desired: Desired, members: Members = tuple) -> Server
             dependencies.setdefault(role, {})[database, kind] = count
         icu = _icu(connection, version, _spelled_otherwise(desired, databases))
     contents = {}
-    places = {database for found in dependencies.values() for database, _kind in found}
+    dependent_databases = {database for counts in dependencies.values() for database, _kind in counts}
     usable = {name for name, database in databases.items() if not database.half_dropped and not database.closed}
-    for name in sorted(usable & {*desired.databases, *desired.absent_databases, *places}):
+    for name in sorted(usable & {*desired.databases, *desired.absent_databases, *dependent_databases}):
         with _session(connect, name) as connection:
             schemas = sorted(desired.databases[name].schemas) if name in desired.databases else []
             contents[name] = _contents(connection, schemas)
     locales, extensions = _to_be_made(desired, databases, contents)
-    offers = {host: _offer(session, locales) for host, session in members()} if locales or extensions else {}
-    return Server(version, user, roles, databases, available, contents, dependencies, icu, offers)
+    capabilities = {host: _offer(session, locales) for host, session in members()} if locales or extensions else {}
+    return Server(version, user, roles, databases, available, contents, dependencies, icu, capabilities)
 
 
 def _to_be_made(
     desired: Desired, databases: Mapping[str, ActualDatabase], contents: Mapping[str, Contents]
 ) -> tuple[set[str], set[str]]:
-    """Return the locales of the C library, and the extensions, that something new needs on every member."""
+    """Return the libc locales and the extensions that new objects need on every member."""
     locales = {
         item.locale
         for item in desired.databases.values()
         if item.locale and item.provider in (None, "libc") and item.name not in databases
     }
-    there = {name: found.extensions.keys() for name, found in contents.items()}
+    installed = {name: content.extensions.keys() for name, content in contents.items()}
     extensions = {
-        name for item in desired.databases.values() for name in item.extensions.keys() - there.get(item.name, ())
+        name for item in desired.databases.values() for name in item.extensions.keys() - installed.get(item.name, ())
     }
     return locales, extensions
 
@@ -232,9 +232,9 @@ def _offer(connection: Any, locales: Iterable[str]) -> Offer:
 
 
 def _knows(connection: Any, locale: str) -> bool:
-    """Tell whether the running server knows a locale: one that was generated after its start it does not."""
+    """Return whether the running server recognizes a locale; it misses those generated after it started."""
     try:
-        # Any setting of a locale asks the C library, and a standby takes this one too.
+        # Setting any locale parameter calls libc, and this one also works on a standby.
         _rows(connection, "SELECT set_config('lc_monetary', %s, true)", [locale])
     except Exception as error:
         if getattr(error, "pgcode", "") != _INVALID_VALUE:
@@ -246,7 +246,7 @@ def _knows(connection: Any, locale: str) -> bool:
 
 
 def _spelled_otherwise(desired: Desired, databases: Mapping[str, ActualDatabase]) -> set[str]:
-    """Return the wanted locales of databases that are there with an ICU locale of another text."""
+    """Return the declared locales that differ in spelling from the ICU locale of the existing database."""
     return {
         item.locale
         for item in desired.databases.values()
@@ -256,25 +256,25 @@ def _spelled_otherwise(desired: Desired, databases: Mapping[str, ActualDatabase]
 
 
 def _icu(connection: Any, version: int, locales: Iterable[str]) -> dict[str, str]:
-    """Return the server's own names of ICU locales: since 16 it stores language tags.
+    """Return the server's canonical names for ICU locales, which PostgreSQL 16 and later store as language tags.
 
-    It tells them of collations that are made and undone at once.
+    Each name is read from a temporary collation that is rolled back immediately.
     """
     column = "colllocale" if version >= 170000 else "colliculocale"
-    found = {}
+    names = {}
     for locale in sorted(locales) if version >= 160000 else ():
         _execute(connection, "CREATE COLLATION pg_temp.holdfast (provider = icu, locale = %s)", [locale])
         sql = f"SELECT {column} FROM pg_collation WHERE collnamespace = pg_my_temp_schema()"  # noqa: S608 - a constant
-        found[locale] = _rows(connection, sql)[0][0]
+        names[locale] = _rows(connection, sql)[0][0]
         connection.rollback()
-    return found
+    return names
 
 
 def _role(row: Sequence[Any]) -> ActualRole:
     members: dict[str, dict[str, frozenset[str]]] = {}
     for group, grantor, options in row[11]:
-        words = {"ADMIN": "admin_option", "INHERIT": "inherit_option", "SET": "set_option"}
-        members.setdefault(group, {})[grantor] = frozenset(word for word, key in words.items() if options.get(key))
+        columns = {"ADMIN": "admin_option", "INHERIT": "inherit_option", "SET": "set_option"}
+        members.setdefault(group, {})[grantor] = frozenset(word for word, key in columns.items() if options.get(key))
     return ActualRole(
         attributes=Attributes(**dict(zip(FLAGS, row[1:8])), connection_limit=row[8], valid_until=row[9]),
         verifier=row[10],
@@ -284,7 +284,7 @@ def _role(row: Sequence[Any]) -> ActualRole:
 
 
 def _databases_sql(version: int) -> str:
-    """Return the query for this server: providers came with 15, one column for their locale with 17."""
+    """Return the query for this version: 15 added locale providers, and 17 a common column for their locale."""
     locale = "d.datlocale" if version >= 170000 else "d.daticulocale" if version >= 150000 else "NULL"
     return _DATABASES.format(
         provider="d.datlocprovider" if version >= 150000 else "'c'",
@@ -331,15 +331,15 @@ def _delegated(rows: Iterable[Sequence[Any]]) -> tuple[Delegated, ...]:
 
 
 def rows(connect: Connect, database: str, sql: str, values: Any) -> list[Any]:
-    """Ask one question in one database."""
+    """Run one query in one database."""
     with _session(connect, database) as connection:
         return _rows(connection, sql, values)
 
 
 def execute(connect: Connect, statements: Sequence[Statement], error: type[Exception]) -> None:
-    """Carry the statements out, those of one database in one transaction.
+    """Execute the statements, with one transaction per database.
 
-    error: the driver's base error. Raises ServerError with the statement (without secrets) and the server's reason.
+    error: the driver's base exception. Raises ServerError with the redacted statement and the server's error.
     """
     for (database, alone), group in groupby(statements, key=lambda item: (item.database, item.alone)):
         with _session(connect, database) as connection:
@@ -354,12 +354,12 @@ def execute(connect: Connect, statements: Sequence[Statement], error: type[Excep
                     shown = "COMMIT"
                     connection.commit()
             except error as reason:
-                why = f"{f'database {database}' if database else 'the cluster'}: {shown}: {_first_lines(reason)}"
-                raise ServerError(f"stopped at a statement that was refused; run again after the fix. {why}") from None
+                detail = f"{f'database {database}' if database else 'the cluster'}: {shown}: {_first_lines(reason)}"
+                raise ServerError(f"stopped at a failed statement; fix the cause and rerun. {detail}") from None
 
 
 def _first_lines(reason: Exception) -> str:
-    """Return the server's reason without the line that repeats the statement (it may hold a verifier)."""
+    """Return the server's error without the line that quotes the statement, which may contain a verifier."""
     diagnostics = getattr(reason, "diag", None)
     parts = [getattr(diagnostics, key, None) for key in ("message_primary", "message_detail", "message_hint")]
     return "; ".join(part for part in parts if part) or type(reason).__name__
@@ -367,18 +367,18 @@ def _first_lines(reason: Exception) -> str:
 
 @contextmanager
 def only_one(connect: Connect, error: type[Exception]) -> Iterator[None]:
-    """Hold the lock that keeps a second run out. Raises ServerError when the other one takes longer than 15 s."""
+    """Hold the advisory lock that serializes runs. Raises ServerError if another run holds it for more than 15 s."""
     with _session(connect, None) as connection:
         connection.autocommit = True
         try:
             _rows(connection, "SELECT pg_advisory_lock(%s)", [_LOCK])
         except error as reason:
-            raise ServerError(f"another run is at work on this cluster: {_first_lines(reason)}") from None
+            raise ServerError(f"another run is in progress on this cluster: {_first_lines(reason)}") from None
         yield
 
 
 def listens(hosts: Iterable[str], port: int, seconds: float = 2) -> bool:
-    """Tell whether a server listens at any of the addresses; a path is the directory of a Unix socket."""
+    """Return whether a server listens at any of the addresses; a path is a Unix socket directory."""
     for host in hosts:
         unix = host.startswith("/")
         try:

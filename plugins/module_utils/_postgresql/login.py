@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A login to PostgreSQL, and nothing else, with the standard library alone: hosts that are only clients have no driver.
+"""A minimal PostgreSQL login using only the standard library, because client-only hosts have no driver.
 
 Sources: the manual's chapter "Frontend/Backend Protocol" (messages, SASL authentication), RFC 5802, RFC 7677 (SCRAM).
 """
@@ -22,20 +22,19 @@ from ansible_collections.holdfast.platform.plugins.module_utils._host.login impo
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
 from ansible_collections.holdfast.platform.plugins.module_utils._postgresql.scram import prepare
 
-#: How a client asks for TLS (Frontend/Backend Protocol, SSLRequest); the server answers "S" when it offers it.
+#: The message that requests TLS (Frontend/Backend Protocol, SSLRequest). A server that supports TLS responds with "S".
 SSL_REQUEST = struct.pack("!ii", 8, 80877103)
 _PROTOCOL = 196608  # 3.0
-#: What pg_hba.conf calls a connection of a standby, which has no database.
+#: The pg_hba.conf keyword for a replication connection, which has no database.
 REPLICATION = "replication"
 _OK, _CLEARTEXT, _SASL, _SASL_CONTINUE, _SASL_FINAL = 0, 3, 10, 11, 12
 
 
 @dataclass(frozen=True)
 class Server:
-    """Where to log in.
+    """The server to log in to.
 
-    name: the one that the server's certificate has to have. ca: file with the authorities that sign it. timeout in
-    seconds.
+    name: the host name that its certificate must contain. ca: file with the CA certificates. timeout: in seconds.
     """
 
     host: str
@@ -47,16 +46,16 @@ class Server:
 
 
 def log_in(server: Server, user: str, password: str) -> None:
-    """Log in over TLS with SCRAM-SHA-256, wait until the server takes queries, and leave.
+    """Log in over TLS with SCRAM-SHA-256, wait until the server is ready for queries, and disconnect.
 
-    Raises Refused when the server refuses user or password, Failed for everything else that goes wrong.
+    Raises Refused if the server rejects the user or password, and Failed for any other error.
     """
     where = f"{server.host}:{server.port}"
     try:
         with socket.create_connection((server.host, server.port), server.timeout) as plain:
             plain.sendall(SSL_REQUEST)
             if plain.recv(1) != b"S":
-                raise Failed(f"{where}: the server offers no TLS")
+                raise Failed(f"{where}: the server does not offer TLS")
             context = ssl.create_default_context(cafile=server.ca)
             with context.wrap_socket(plain, server_hostname=server.name) as stream:
                 _Session(stream, where).log_in(user, password, server.database)
@@ -87,7 +86,7 @@ class _Session:
         code, rest = struct.unpack("!i", body[:4])[0], body[4:]
         if code == _SASL:
             if b"SCRAM-SHA-256" not in rest.split(b"\0"):
-                raise Failed(f"{self.where}: the server offers no SCRAM-SHA-256")
+                raise Failed(f"{self.where}: the server does not offer SCRAM-SHA-256")
             first = exchange.first()
             self._send(b"p", b"SCRAM-SHA-256\0" + struct.pack("!i", len(first)) + first)
         elif code == _SASL_CONTINUE:
@@ -95,19 +94,19 @@ class _Session:
         elif code == _SASL_FINAL:
             exchange.check(rest)
         elif code != _OK:
-            how = "a password in the clear" if code == _CLEARTEXT else f"authentication of type {code}"
-            raise Failed(f"{self.where}: the server wants {how}; only SCRAM-SHA-256 is given")
+            method = "a cleartext password" if code == _CLEARTEXT else f"authentication of type {code}"
+            raise Failed(f"{self.where}: the server requests {method}; only SCRAM-SHA-256 is supported")
 
     def _message(self) -> tuple[bytes, bytes]:
         kind = self._exactly(1)
         body = self._exactly(struct.unpack("!i", self._exactly(4))[0] - 4)
         if kind == b"E":
-            said = {part[:1]: part[1:].decode(errors="replace") for part in body.split(b"\0") if part}
-            message = said.get(b"M", "an error without a message")
-            # PgBouncer has its own words, and a code that says nothing (08P01): the second ones for a role that can't
-            # log in, which it has not met before.
-            words = any(text in message for text in ("authentication failed", "no such user"))
-            refused = said.get(b"C", "").startswith("28") or words
+            fields = {part[:1]: part[1:].decode(errors="replace") for part in body.split(b"\0") if part}
+            message = fields.get(b"M", "an error without a message")
+            # PgBouncer returns a generic SQLSTATE (08P01), so match its messages. It sends the second one for a role
+            # that cannot log in and that it has not seen before.
+            auth_failed = any(text in message for text in ("authentication failed", "no such user"))
+            refused = fields.get(b"C", "").startswith("28") or auth_failed
             raise (Refused if refused else Failed)(f"{self.where}: {message}")
         return kind, body
 
@@ -138,17 +137,17 @@ class _Scram:
     def final(self, server_first: bytes) -> bytes:
         match = re.fullmatch(rb"r=([^,]+),s=([^,]+),i=(\d+)(?:,.*)?", server_first)
         if match is None or not match[1].startswith(self.nonce.encode()) or len(match[1]) == len(self.nonce):
-            raise Failed("the server's part of the SCRAM exchange is not what RFC 5802 says")
+            raise Failed("the server's SCRAM message does not conform to RFC 5802")
         salted = hashlib.pbkdf2_hmac("sha256", self.password, base64.b64decode(match[2]), int(match[3]))
-        without = b"c=biws,r=" + match[1]
-        message = f"n=,r={self.nonce},".encode() + server_first + b"," + without
+        without_proof = b"c=biws,r=" + match[1]
+        message = f"n=,r={self.nonce},".encode() + server_first + b"," + without_proof
         client = _mac(salted, b"Client Key")
         signature = _mac(hashlib.sha256(client).digest(), message)
         self._signature = _mac(_mac(salted, b"Server Key"), message)
-        return without + b",p=" + base64.b64encode(bytes(a ^ b for a, b in zip(client, signature)))
+        return without_proof + b",p=" + base64.b64encode(bytes(a ^ b for a, b in zip(client, signature)))
 
     def check(self, server_final: bytes) -> None:
-        """Raise Failed when the server does not know the password's verifier itself."""
+        """Raise Failed unless the server proves that it has the password's verifier."""
         if not hmac.compare_digest(server_final, b"v=" + base64.b64encode(self._signature)):
             raise Failed("the server could not prove that it knows the password")
 

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""How the passwords of PostgreSQL and of Patroni are tried."""
+"""Login checks for PostgreSQL and Patroni passwords."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ def log_in(login: Login, host: str, user: str, password: str) -> None:
 
 
 def ask_patroni(login: Login, host: str, user: str, password: str) -> None:
-    """Ask for a change of nothing: Patroni looks at the password first, and then says that this is no change."""
+    """Send an empty PATCH: Patroni checks the password first, then rejects the empty change."""
     client = patroni_rest.Client(
         [host],
         ca_path=login.ca,

@@ -1,10 +1,9 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What is wanted of a PostgreSQL cluster's databases, roles and grants, and what is there: the two data models.
+"""Data models for the desired and actual databases, roles and grants of a PostgreSQL cluster.
 
-`parse` turns the module's parameters into `Desired` and refuses what can't be meant; the loader fills `Server`.
-Nothing here talks.
+`parse` validates the module parameters and returns `Desired`; the loader populates `Server`. This module does no I/O.
 """
 
 from __future__ import annotations
@@ -16,7 +15,7 @@ from dataclasses import dataclass, field
 from datetime import datetime, timezone
 from typing import Any
 
-#: Grantee that stands for everybody; no role can have this name.
+#: The grantee that means all roles. No role can have this name.
 PUBLIC = "public"
 
 #: Privileges by kind of object, in the manual's order (section "Privileges").
@@ -27,10 +26,10 @@ PRIVILEGES: Mapping[str, tuple[str, ...]] = {
     "sequences": ("USAGE", "SELECT", "UPDATE"),
     "functions": ("EXECUTE",),
 }
-#: Since this server version (`server_version_num`) tables have MAINTAIN.
+#: The first server version (`server_version_num`) with the MAINTAIN privilege on tables.
 MAINTAIN_SINCE = 170000
 
-#: Attributes of a role that are on or off, with the word that switches them on.
+#: Boolean role attributes and the keywords that enable them.
 FLAGS: Mapping[str, str] = {
     "login": "LOGIN",
     "superuser": "SUPERUSER",
@@ -45,17 +44,17 @@ Acl = Mapping[str, frozenset[str]]
 
 
 class DesiredError(ValueError):
-    """What is wanted can't be done; the message names each key, the reason and the fix. Nothing was changed."""
+    """The desired state is invalid and nothing was changed. The message names each key, the cause and the fix."""
 
     def __init__(self, problems: Sequence[str]) -> None:
-        """Take one line for each problem."""
+        """Store the problems, one line each."""
         super().__init__("; ".join(problems))
         self.problems = tuple(problems)
 
 
 @dataclass(frozen=True)
 class Attributes:
-    """A role's attributes; the defaults are PostgreSQL's own. valid_until: seconds since 1970 UTC, None for ever."""
+    """Role attributes with PostgreSQL's defaults; `valid_until` is a Unix timestamp, or None for no expiry."""
 
     login: bool = False
     superuser: bool = False
@@ -70,7 +69,7 @@ class Attributes:
 
 @dataclass(frozen=True)
 class Role:
-    """A wanted role. password None: not managed. settings: a list for the settings that hold a list of names."""
+    """A desired role. A `password` of None is unmanaged; list-valued `settings` are tuples of names."""
 
     name: str
     attributes: Attributes = field(default_factory=Attributes)
@@ -81,7 +80,7 @@ class Role:
 
 @dataclass(frozen=True)
 class Extension:
-    """A wanted extension; None: wherever it is, whatever version it has."""
+    """A desired extension. None accepts any schema or version."""
 
     schema: str | None = None
     version: str | None = None
@@ -89,7 +88,7 @@ class Extension:
 
 @dataclass(frozen=True)
 class Database:
-    """A wanted database. encoding, locale, provider None: the cluster's own when it is made, not compared later."""
+    """A desired database. An encoding, locale or provider of None uses the cluster default and is not compared."""
 
     name: str
     owner: str
@@ -104,7 +103,7 @@ class Database:
 
 @dataclass(frozen=True)
 class Grant:
-    """A wanted grant. names empty: all objects of the kind; creators: whose later objects are included too."""
+    """A desired grant. Empty `names` means all objects of the kind; it also covers future objects of `creators`."""
 
     role: str
     database: str
@@ -117,7 +116,7 @@ class Grant:
 
 @dataclass(frozen=True)
 class Desired:
-    """Everything that is wanted. absent_databases: name to whether its data may go with it."""
+    """The complete desired state. `absent_databases` maps each name to whether its data may be dropped."""
 
     roles: Mapping[str, Role] = field(default_factory=dict)
     databases: Mapping[str, Database] = field(default_factory=dict)
@@ -127,7 +126,7 @@ class Desired:
 
     @property
     def owners(self) -> frozenset[str]:
-        """Names of the roles that own something wanted; made without login when they are missing."""
+        """The roles that own a desired database or schema. Missing ones are created with NOLOGIN."""
         return frozenset(
             owner for database in self.databases.values() for owner in (database.owner, *database.schemas.values())
         )
@@ -135,9 +134,9 @@ class Desired:
 
 @dataclass(frozen=True)
 class ActualRole:
-    """A role that is there; settings as stored.
+    """An existing role, with its settings as stored.
 
-    member_of: each group to those who granted the membership, and each of these to its options (ADMIN, INHERIT, SET).
+    member_of: {group: {grantor: options (ADMIN, INHERIT, SET)}}.
     """
 
     attributes: Attributes
@@ -148,9 +147,10 @@ class ActualRole:
 
 @dataclass(frozen=True)
 class ActualDatabase:
-    """A database that is there; locale as the provider has it (for libc: collation, character type).
+    """An existing database. `locales` depends on the provider (for libc: collation and character type).
 
-    half_dropped: its drop was cut off. closed: it takes no connections. template: it can't be dropped as it is.
+    half_dropped: DROP DATABASE was interrupted. closed: connections are not allowed. template: it is marked as a
+    template, which prevents dropping it.
     """
 
     owner: str
@@ -166,7 +166,7 @@ class ActualDatabase:
 
 @dataclass(frozen=True)
 class Thing:
-    """A table, sequence or function: kind as in PRIVILEGES, identity quoted as GRANT takes it."""
+    """A table, sequence or function. `kind` is a key of PRIVILEGES, and `identity` is quoted for GRANT."""
 
     kind: str
     schema: str
@@ -178,9 +178,9 @@ class Thing:
 
 @dataclass(frozen=True)
 class Delegated:
-    """A privilege on one object that not only its owner has granted.
+    """A privilege on an object with at least one grantor other than the owner.
 
-    target: the object as GRANT takes it. holders: who has the privilege, and whether he may grant it.
+    target: the object in GRANT syntax. holders: each grantee, and whether it has the grant option.
     """
 
     target: str
@@ -190,9 +190,10 @@ class Delegated:
 
 @dataclass(frozen=True)
 class Contents:
-    """What is inside a database. schemas: owner and privileges; extensions: schema and version.
+    """The contents of a database.
 
-    defaults: (creator, schema, kind) to privileges; user_objects: how many tables, sequences and functions it has.
+    schemas: owner and privileges. extensions: schema and version. defaults: default privileges by (creator, schema,
+    kind). user_objects: the number of tables, sequences and functions.
     """
 
     schemas: Mapping[str, tuple[str, Acl]]
@@ -205,7 +206,7 @@ class Contents:
 
 @dataclass(frozen=True)
 class Offer:
-    """What one member has on its disk: extensions with their versions, and which of the wanted locales it lacks."""
+    """The extensions and versions available on one member, and the desired locales that it lacks."""
 
     available: Mapping[str, frozenset[str]]
     lacks: frozenset[str] = frozenset()
@@ -213,12 +214,12 @@ class Offer:
 
 @dataclass(frozen=True)
 class Server:
-    """One reading of a server. version as `server_version_num`; available: extension to its versions.
+    """A snapshot of a server's state.
 
-    icu: a wanted ICU locale to the name that the server has for it, where it has another one.
-    offers: members by address, asked when something is to be made that each of them needs on its disk.
-
-    dependencies: for a role that shall go: (database or '' for shared objects, 'o' owns / 'a' is granted) to a number.
+    version: as in `server_version_num`. available: the versions of each extension.
+    icu: the server's canonical name for each desired ICU locale, where it differs.
+    offers: capabilities by member address, read only when a new object needs files on every member.
+    dependencies: for each role to drop, counts by (database or '' for shared objects, 'o' owned or 'a' granted).
     """
 
     version: int
@@ -232,13 +233,13 @@ class Server:
     offers: Mapping[str, Offer] = field(default_factory=dict)
 
 
-# What template0 holds; a database is always made from it, so that nobody's additions to template1 come along.
+# The contents of template0. Databases are always created from it, so they do not inherit changes to template1.
 FRESH = Contents(
     schemas={"public": ("pg_database_owner", {PUBLIC: frozenset(("USAGE",))})},
     extensions={"plpgsql": ("pg_catalog", "")},
 )
 
-#: A server on which nothing is yet; what check mode compares with before PostgreSQL is installed.
+#: The empty server that check mode compares with before PostgreSQL is installed.
 EMPTY_SERVER = Server(version=MAINTAIN_SINCE, user="", roles={}, databases={}, available={}, contents={})
 
 _DATABASE_KEYS = (
@@ -254,27 +255,27 @@ _DATABASE_KEYS = (
     "extensions",
 )
 _ROLE_KEYS = ("state", *FLAGS, "connection_limit", "valid_until", "password", "member_of", "settings")
-# `objects`, because a bare `on` is a truth in YAML 1.1.
+# The key is `objects` because a bare `on` is a boolean in YAML 1.1.
 _GRANT_KEYS = ("role", "database", "schema", "privileges", "objects", "names", "default")
 _SETTING = re.compile(r"[A-Za-z_][A-Za-z0-9_$]*(\.[A-Za-z_][A-Za-z0-9_$]*)*")
 _PROVIDERS = ("libc", "icu", "builtin")
-#: Settings that hold a list of names (GUC_LIST_QUOTE): a text is split at its commas.
+#: Settings that hold a list of names (GUC_LIST_QUOTE). A string value is split at commas.
 LIST_SETTINGS = ("local_preload_libraries", "search_path", "session_preload_libraries", "temp_tablespaces")
 
 
 class _Reader:
-    """Reads one mapping of the parameters and notes every problem with the path of its key."""
+    """Reads one mapping of the parameters and records each problem with its key path."""
 
     def __init__(self, value: Any, where: str, known: Sequence[str], problems: list[str]) -> None:
         self.where, self.problems = where, problems
         if value is not None and not isinstance(value, Mapping):
-            # Without the value: it may be a password in the wrong place.
+            # Omit the value: it may be a misplaced password.
             self.problem("", f"must be a mapping, not {type(value).__name__}")
         self.values: Mapping[str, Any] = value if isinstance(value, Mapping) else {}
         for key in self.values:
             if key not in known:
-                near = difflib.get_close_matches(str(key), known, n=1)
-                hint = f"did you mean {near[0]}?" if near else f"known are {', '.join(known)}"
+                suggestions = difflib.get_close_matches(str(key), known, n=1)
+                hint = f"did you mean {suggestions[0]}?" if suggestions else f"valid keys are {', '.join(known)}"
                 self.problem(key, f"unknown key; {hint}")
 
     def problem(self, key: str, text: str) -> None:
@@ -284,7 +285,7 @@ class _Reader:
         value = self.values.get(key)
         value = default if value is None else value
         if not isinstance(value, str):
-            self.problem(key, "a name is needed" if value is None else f"must be a name, not {value!r}")
+            self.problem(key, "a name is required" if value is None else f"must be a name, not {value!r}")
             return ""
         check_name(value, f"{self.where}.{key}", self.problems)
         return value
@@ -292,7 +293,7 @@ class _Reader:
     def text(self, key: str) -> str | None:
         value = self.values.get(key)
         if value is not None and (not isinstance(value, str) or not value or "\0" in value):
-            self.problem(key, "must be a text that is not empty")
+            self.problem(key, "must be a non-empty string")
             return None
         return value
 
@@ -331,40 +332,40 @@ class _Reader:
 
 
 def check_name(name: str, where: str, problems: list[str]) -> None:
-    """Note a name that PostgreSQL would cut off or refuse."""
+    """Record a problem if PostgreSQL would truncate or reject the name."""
     if not name or "\0" in name or len(name.encode()) > 63:
-        problems.append(f"{where}: {name!r} must have 1 to 63 bytes, PostgreSQL would cut it off")
+        problems.append(f"{where}: {name!r} must be 1 to 63 bytes long; PostgreSQL truncates longer names")
 
 
 def parse(databases: Mapping[str, Any], roles: Mapping[str, Any], grants: Sequence[Any]) -> Desired:
-    """Read the parameters. Raises DesiredError with all problems at once."""
+    """Parse the module parameters. Raises DesiredError with all problems at once."""
     problems: list[str] = []
-    wanted_databases: dict[str, Database] = {}
+    desired_databases: dict[str, Database] = {}
     absent_databases: dict[str, bool] = {}
     for name, value in databases.items():
         reader = _Reader(value, f"databases.{name}", _DATABASE_KEYS, problems)
         check_name(name, f"databases.{name}", problems)
         if name in ("template0", "template1"):
-            reader.problem("", "belongs to PostgreSQL")
+            reader.problem("", "is reserved by PostgreSQL")
         if reader.absent():
             absent_databases[name] = reader.flag("drop_data", False)
         else:
-            wanted_databases[name] = _database(name, reader)
-    wanted_roles: dict[str, Role] = {}
+            desired_databases[name] = _database(name, reader)
+    desired_roles: dict[str, Role] = {}
     absent_roles: set[str] = set()
     for name, value in roles.items():
         reader = _Reader(value, f"roles.{name}", _ROLE_KEYS, problems)
         check_name(name, f"roles.{name}", problems)
         if name.startswith("pg_") or name in (PUBLIC, "none"):
-            reader.problem("", "is a name that PostgreSQL keeps for itself")
+            reader.problem("", "is a name reserved by PostgreSQL")
         if reader.absent():
             absent_roles.add(name)
         else:
-            wanted_roles[name] = _role(name, reader)
+            desired_roles[name] = _role(name, reader)
     desired = Desired(
-        roles=wanted_roles,
-        databases=wanted_databases,
-        grants=tuple(_grant(f"grants[{i}]", value, wanted_databases, problems) for i, value in enumerate(grants)),
+        roles=desired_roles,
+        databases=desired_databases,
+        grants=tuple(_grant(f"grants[{i}]", value, desired_databases, problems) for i, value in enumerate(grants)),
         absent_roles=frozenset(absent_roles),
         absent_databases=absent_databases,
     )
@@ -380,9 +381,9 @@ def _database(name: str, reader: _Reader) -> Database:
     if provider is not None and provider not in _PROVIDERS:
         reader.problem("provider", f"must be one of {', '.join(_PROVIDERS)}, not {provider!r}")
     if provider is not None and reader.text("locale") is None:
-        reader.problem("locale", "is needed together with provider")
+        reader.problem("locale", "is required when provider is set")
     if "drop_data" in reader.values:
-        reader.problem("drop_data", "only goes with state: absent")
+        reader.problem("drop_data", "is only valid with state: absent")
     return Database(
         name=name,
         owner=owner,
@@ -397,40 +398,40 @@ def _database(name: str, reader: _Reader) -> Database:
 
 
 def _schemas(reader: _Reader, owner: str) -> dict[str, str]:
-    found = {}
+    schemas = {}
     value = reader.values.get("schemas")
     if isinstance(value, list):
         value = dict.fromkeys(reader.names("schemas"))
     for name, entry in _Reader(value, f"{reader.where}.schemas", _any(value), reader.problems).values.items():
-        below = _Reader(entry, f"{reader.where}.schemas.{name}", ("owner",), reader.problems)
-        check_name(name, below.where, reader.problems)
+        nested = _Reader(entry, f"{reader.where}.schemas.{name}", ("owner",), reader.problems)
+        check_name(name, nested.where, reader.problems)
         if name.startswith("pg_") or name == "information_schema":
-            below.problem("", "belongs to PostgreSQL")
+            nested.problem("", "is reserved by PostgreSQL")
         default = "pg_database_owner" if name == "public" else owner
-        found[name] = below.name("owner", default)
-    return found
+        schemas[name] = nested.name("owner", default)
+    return schemas
 
 
 def _extensions(reader: _Reader) -> dict[str, Extension]:
-    found = {}
+    extensions = {}
     value = reader.values.get("extensions")
     if isinstance(value, list):
         value = dict.fromkeys(reader.names("extensions"))
     for name, entry in _Reader(value, f"{reader.where}.extensions", _any(value), reader.problems).values.items():
-        below = _Reader(entry, f"{reader.where}.extensions.{name}", ("schema", "version"), reader.problems)
-        found[name] = Extension(schema=below.text("schema"), version=below.text("version"))
-    return found
+        nested = _Reader(entry, f"{reader.where}.extensions.{name}", ("schema", "version"), reader.problems)
+        extensions[name] = Extension(schema=nested.text("schema"), version=nested.text("version"))
+    return extensions
 
 
 def _any(value: Any) -> list[str]:
-    """Return the keys of a mapping whose keys are free."""
+    """Return the keys of a mapping that accepts arbitrary keys."""
     return list(value) if isinstance(value, Mapping) else []
 
 
 def _role(name: str, reader: _Reader) -> Role:
     password = reader.text("password")
     if password is not None and re.fullmatch(r"md5[0-9a-f]{32}", password):
-        reader.problem("password", "is an MD5 hash; give the password itself or a SCRAM-SHA-256 verifier")
+        reader.problem("password", "is an MD5 hash; use the plaintext password or a SCRAM-SHA-256 verifier")
     flags = {key: reader.flag(key, {"inherit": True, "login": password is not None}.get(key, False)) for key in FLAGS}
     return Role(
         name=name,
@@ -448,40 +449,40 @@ def _valid_until(reader: _Reader) -> float | None:
     if value is None or value == "infinity":
         return None
     try:
-        moment = datetime.fromisoformat(re.sub(r"[zZ]$", "+00:00", str(value)))
+        timestamp = datetime.fromisoformat(re.sub(r"[zZ]$", "+00:00", str(value)))
     except ValueError:
-        reader.problem("valid_until", f"must be a time as in 2027-01-31T12:00:00Z, or infinity, not {value!r}")
+        reader.problem("valid_until", f"must be a timestamp such as 2027-01-31T12:00:00Z, or infinity, not {value!r}")
         return None
-    return (moment if moment.tzinfo else moment.replace(tzinfo=timezone.utc)).timestamp()
+    return (timestamp if timestamp.tzinfo else timestamp.replace(tzinfo=timezone.utc)).timestamp()
 
 
 def _settings(reader: _Reader) -> dict[str, str | tuple[str, ...]]:
-    found: dict[str, str | tuple[str, ...]] = {}
+    settings: dict[str, str | tuple[str, ...]] = {}
     value = reader.values.get("settings")
     for name, entry in _Reader(value, f"{reader.where}.settings", _any(value), reader.problems).values.items():
         key = name.lower()
         if not _SETTING.fullmatch(name):
-            reader.problem(f"settings.{name}", "is no name of a setting")
+            reader.problem(f"settings.{name}", "is not a valid setting name")
         elif isinstance(entry, list):
-            found[key] = tuple(str(item) for item in entry)
+            settings[key] = tuple(str(item) for item in entry)
         elif isinstance(entry, bool):
-            found[key] = "on" if entry else "off"
+            settings[key] = "on" if entry else "off"
         elif not isinstance(entry, (str, int, float)) or "\0" in str(entry):
             reader.problem(f"settings.{name}", f"must be a single value or a list of names, not {entry!r}")
         elif key in LIST_SETTINGS:
-            found[key] = split_names(str(entry))
+            settings[key] = split_names(str(entry))
         else:
-            found[key] = str(entry)
+            settings[key] = str(entry)
         if isinstance(entry, list) and key not in LIST_SETTINGS:
-            reader.problem(f"settings.{name}", f"only {', '.join(LIST_SETTINGS)} take a list")
-    return found
+            reader.problem(f"settings.{name}", f"only {', '.join(LIST_SETTINGS)} accept a list")
+    return settings
 
 
 def split_names(text: str) -> tuple[str, ...]:
-    """Split a list of names as PostgreSQL stores it: `"$user", public` gives `$user` and `public`."""
-    found = re.findall(r'"((?:[^"]|"")*)"|([^\s,"]+)', text)
+    """Split a list of names as PostgreSQL stores it: `"$user", public` becomes `$user` and `public`."""
+    matches = re.findall(r'"((?:[^"]|"")*)"|([^\s,"]+)', text)
     # An empty list is stored as one empty name.
-    return tuple(quoted.replace('""', '"') or plain.lower() for quoted, plain in found if quoted or plain)
+    return tuple(quoted.replace('""', '"') or plain.lower() for quoted, plain in matches if quoted or plain)
 
 
 def _grant(where: str, value: Any, databases: Mapping[str, Database], problems: list[str]) -> Grant:
@@ -493,14 +494,14 @@ def _grant(where: str, value: Any, databases: Mapping[str, Database], problems: 
         kind = "database"
     schema = "" if kind == "database" else reader.name("schema")
     if kind == "database" and reader.values.get("schema"):
-        reader.problem("schema", "does not go with objects: database")
+        reader.problem("schema", "is not valid with objects: database")
     if database and database not in databases:
-        reader.problem("database", f"{database!r} is not among databases; declare it there")
+        reader.problem("database", f"{database!r} is not in databases; declare it there")
     elif schema and database and schema not in databases[database].schemas:
-        reader.problem("schema", f"{schema!r} is not among databases.{database}.schemas; declare it there")
+        reader.problem("schema", f"{schema!r} is not in databases.{database}.schemas; declare it there")
     names = reader.names("names")
     if names and kind in ("database", "schema"):
-        reader.problem("names", "only goes with objects: tables, sequences or functions")
+        reader.problem("names", "is only valid with objects: tables, sequences or functions")
     return Grant(
         role=role,
         database=database,
@@ -515,13 +516,13 @@ def _grant(where: str, value: Any, databases: Mapping[str, Database], problems: 
 def _privileges(reader: _Reader, kind: str) -> frozenset[str]:
     value = reader.values.get("privileges")
     if not isinstance(value, list) or not value:
-        reader.problem("privileges", f"must be a list, of {', '.join(PRIVILEGES[kind])} or ALL")
+        reader.problem("privileges", f"must be a list of {', '.join(PRIVILEGES[kind])} or ALL")
         return frozenset()
-    found = {str(item).upper() for item in value}
-    found = {{"TEMP": "TEMPORARY", "ALL PRIVILEGES": "ALL"}.get(item, item) for item in found}
-    for item in sorted(found - {"ALL", *PRIVILEGES[kind]}):
-        reader.problem("privileges", f"{item} does not exist for {kind}; there are {', '.join(PRIVILEGES[kind])}")
-    return frozenset(found)
+    privileges = {str(item).upper() for item in value}
+    privileges = {{"TEMP": "TEMPORARY", "ALL PRIVILEGES": "ALL"}.get(item, item) for item in privileges}
+    for item in sorted(privileges - {"ALL", *PRIVILEGES[kind]}):
+        reader.problem("privileges", f"{item} does not exist for {kind}; choose from {', '.join(PRIVILEGES[kind])}")
+    return frozenset(privileges)
 
 
 def _creators(
@@ -531,22 +532,22 @@ def _creators(
     if not value:
         return frozenset()
     if kind in ("database", "schema") or names:
-        reader.problem("default", "only goes with objects: tables, sequences or functions, without names")
+        reader.problem("default", "is only valid with objects: tables, sequences or functions, without names")
     if value is True:
         return frozenset({database.schemas[schema]} if database and schema in database.schemas else ())
     return reader.names("default")
 
 
 def _contradictions(desired: Desired) -> Iterable[str]:
-    """Yield what can be seen to be wrong without a server."""
+    """Yield the problems that can be detected without a server."""
     known = {*desired.roles, *desired.owners}
     for owner in sorted(desired.absent_roles & desired.owners):
-        yield f"roles.{owner}: shall be absent, but owns a database or schema that shall be there"
+        yield f"roles.{owner}: is declared absent, but owns a declared database or schema"
     for name, role in desired.roles.items():
         if name in role.member_of:
             yield f"roles.{name}.member_of: a role can't be a member of itself"
         for group in sorted(role.member_of & desired.absent_roles):
-            yield f"roles.{name}.member_of: {group} shall be absent"
+            yield f"roles.{name}.member_of: {group} is declared absent"
     for index, grant in enumerate(desired.grants):
         if grant.role in desired.absent_roles and grant.role not in known:
-            yield f"grants[{index}].role: {grant.role} shall be absent"
+            yield f"grants[{index}].role: {grant.role} is declared absent"

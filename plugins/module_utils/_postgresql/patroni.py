@@ -1,9 +1,9 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Patroni's dynamic configuration: check what is wanted, plan one PATCH, tell what needs a restart.
+"""Patroni's dynamic configuration: validate the desired one, plan one PATCH, and detect required restarts.
 
-Nothing here talks. Sources: Patroni manual, pages "Patroni configuration" and "Dynamic Configuration Settings";
+This module does no I/O. Sources: Patroni manual, pages "Patroni configuration" and "Dynamic Configuration Settings";
 Patroni 4.0 `patroni/utils.py` (`patch_config`), `patroni/config.py` (what is silently ignored or adjusted),
 `patroni/postgresql/config.py` (`CMDLINE_OPTIONS`); PostgreSQL manual, section "Hot Standby / Administrator's Overview".
 """
@@ -22,11 +22,11 @@ from ansible_collections.holdfast.platform.plugins.module_utils._postgresql impo
 Config = dict[str, Any]
 Path = tuple[str, ...]
 
-#: Keys of the dynamic configuration that others own: they stay unless they are declared, or declared as null.
+#: Externally managed keys of the dynamic configuration. They are preserved unless declared with a value or as null.
 #: `pause` belongs to `patronictl pause`; removing `standby_cluster` promotes the whole cluster.
 FOREIGN = ("pause", "slots", "standby_cluster")
 
-#: What Patroni 4 reads from the dynamic configuration; it ignores anything else without a word.
+#: The keys that Patroni 4 reads from the dynamic configuration. It silently ignores all others.
 KNOWN = (
     *FOREIGN,
     "check_timeline",
@@ -47,12 +47,12 @@ KNOWN = (
     "ttl",
 )
 
-#: Patroni takes these from each member's own file only and drops them here.
+#: Patroni reads these only from each member's local configuration file and ignores them here.
 _LOCAL = ("config_dir", "connect_address", "data_dir", "listen", "pgpass", "proxy_address")
 _LOCAL_PARAMETERS = ("cluster_name", "hot_standby", "listen_addresses", "port")
 
-#: Smallest values; below them Patroni uses others without an error. Patroni alone makes 20 of a smaller ttl; as the
-#: role postgresql starts it, it takes 10.
+#: Minimum values; Patroni silently replaces lower ones. Unpatched Patroni raises a lower ttl to 20, but with the
+#: launcher of the postgresql role it accepts 10.
 _MINIMUM = {"loop_wait": 1, "retry_timeout": 3, "ttl": 10}
 _MINIMUM_PARAMETERS = {
     "max_connections": 25,
@@ -62,7 +62,7 @@ _MINIMUM_PARAMETERS = {
     "max_wal_senders": 3,
     "max_worker_processes": 2,
 }
-#: Patroni's own defaults of what it enforces on every member.
+#: Patroni's defaults for the parameters that it enforces on every member.
 _DEFAULTS: dict[str, object] = {
     "max_connections": 100,
     "max_locks_per_transaction": 64,
@@ -74,15 +74,15 @@ _DEFAULTS: dict[str, object] = {
     "wal_level": "replica",
     "wal_log_hints": True,
 }
-#: The only values that it takes; for others it uses its default.
+#: The only values that Patroni accepts. It replaces any other with its default.
 _TAKEN = {"wal_level": ("replica", "logical", "hot_standby"), "wal_log_hints": ("on", "true", "yes", "1")}
-#: One of these among the parameters takes the place of all that `recovery_conf` says (`_adjust_recovery_parameters`).
+#: Any of these parameters overrides the entire `recovery_conf` section (`_adjust_recovery_parameters`).
 _RECOVERY = re.compile(
     r"(recovery_|restore_command|archive_cleanup_command|primary_(conninfo|slot_name)|promote_trigger)", re.IGNORECASE
 )
 _TIMING = (("loop_wait", 10), ("retry_timeout", 10), ("ttl", 30))
 
-#: A standby refuses to start with less of these than its primary has: raise standbys first, lower the primary first.
+#: A standby cannot start with lower values than its primary: raise standbys first, and lower the primary first.
 ORDERED = frozenset(
     (
         "max_connections",
@@ -92,7 +92,7 @@ ORDERED = frozenset(
         "max_worker_processes",
     )
 )
-#: Other parameters that only a restart applies (`pg_settings.context = 'postmaster'`, PostgreSQL 13 to 18).
+#: Other parameters that require a restart (`pg_settings.context = 'postmaster'`, PostgreSQL 13 to 18).
 POSTMASTER = ORDERED | frozenset(
     """
     archive_mode autovacuum_freeze_max_age autovacuum_max_workers autovacuum_multixact_freeze_max_age
@@ -115,12 +115,12 @@ MASK = "(secret, not shown)"
 
 
 class ConfigError(ValueError):
-    """The wanted configuration can't be applied; the message names each key, the reason and the fix."""
+    """The desired configuration is invalid. The message names each key, the cause and the fix."""
 
 
 @dataclass(frozen=True)
 class Change:
-    """One value that differs; None where a side has no such key."""
+    """A changed value. `before` or `after` is None if the key is missing on that side."""
 
     path: Path
     before: Any
@@ -129,7 +129,7 @@ class Change:
 
 @dataclass(frozen=True)
 class Plan:
-    """What one PATCH has to say, and what the configuration is then."""
+    """The body of one PATCH request and the resulting configuration."""
 
     patch: Config
     after: Config
@@ -138,9 +138,9 @@ class Plan:
 
 @dataclass(frozen=True)
 class Restart:
-    """Parameters among some changes that only a restart applies, in the sense of the order of restarts.
+    """The changed parameters that require a restart, grouped by their effect on the restart order.
 
-    order: `none`; `any`; `standbys_first` (something is raised); `primary_first` (something is lowered);
+    order: `none`; `any`; `standbys_first` (a limit is raised); `primary_first` (a limit is lowered);
     `mixed` (both: standbys, then the primary, then standbys again).
     """
 
@@ -162,12 +162,12 @@ class Restart:
         object.__setattr__(self, "order", order)
 
     def __bool__(self) -> bool:
-        """Tell whether any parameter needs a restart."""
+        """Return whether any parameter requires a restart."""
         return self.order != "none"
 
 
 def _walk(value: Any, path: Path = ()) -> Iterator[tuple[Path, Any]]:
-    """Yield every key and value below, containers included."""
+    """Yield every nested key path and value, including containers."""
     if isinstance(value, Mapping):
         for key, item in value.items():
             yield (*path, str(key)), item
@@ -183,67 +183,71 @@ def _is_secret(path: Path, value: Any) -> bool:
 
 
 def _whole(value: object) -> int | None:
-    """Return a whole number, None for anything else."""
+    """Return the value as an integer, or None if it is not one."""
     kind, amount = guc.canonical(value)
     return int(amount) if kind == "number" and not isinstance(amount, str) and amount == int(amount) else None
 
 
 def _key_problems(desired: Mapping[str, Any]) -> Iterator[str]:
-    """Yield wrong keys and shapes."""
+    """Yield problems with unknown keys and wrong types."""
     for key in desired:
         if key not in KNOWN:
-            near = difflib.get_close_matches(str(key), KNOWN, n=1)
-            hint = f"did you mean {near[0]}?" if near else "it may belong to each member's own patroni file"
+            suggestions = difflib.get_close_matches(str(key), KNOWN, n=1)
+            hint = (
+                f"did you mean {suggestions[0]}?"
+                if suggestions
+                else "it may belong in each member's local Patroni configuration"
+            )
             yield f"{key}: not a key of the dynamic configuration, Patroni would ignore it; {hint}"
     if "slots" in desired and desired["slots"] is None:
-        yield "slots: null would drop everybody's permanent slots; remove one of them with slots: {<name>: null}"
+        yield "slots: null would drop all permanent slots; remove a single slot with slots: {<name>: null}"
     for key in ("postgresql", "slots", "standby_cluster"):
         if not isinstance(desired.get(key) or {}, Mapping):
             yield f"{key}: must be a mapping"
 
 
 def _postgresql_problems(postgresql: Mapping[str, Any], parameters: Mapping[str, Any]) -> Iterator[str]:
-    """Yield what Patroni would not take from here."""
+    """Yield problems with settings that Patroni ignores in the dynamic configuration."""
     if not isinstance(postgresql.get("parameters") or {}, Mapping):
         yield "postgresql.parameters: must be a mapping"
     for key in _LOCAL:
         if key in postgresql:
-            yield f"postgresql.{key}: Patroni takes it from each member's own file only; declare it there"
+            yield f"postgresql.{key}: Patroni reads it only from each member's local configuration; declare it there"
     for key, value in parameters.items():
         if key in _LOCAL_PARAMETERS:
-            yield f"postgresql.parameters.{key}: Patroni sets it itself and ignores it here; leave it out"
+            yield f"postgresql.parameters.{key}: Patroni sets it itself and ignores it here; remove it"
         if isinstance(value, (Mapping, list)):
             yield f"postgresql.parameters.{key}: must be a single value"
-        taken = _TAKEN.get(key.lower())
-        if taken and value is not None and guc.render(value).lower() not in taken:
-            known = " or ".join(taken[:2])
-            yield f"postgresql.parameters.{key}: Patroni would use a value of its own; it takes {known}"
+        accepted = _TAKEN.get(key.lower())
+        if accepted and value is not None and guc.render(value).lower() not in accepted:
+            known = " or ".join(accepted[:2])
+            yield f"postgresql.parameters.{key}: Patroni would substitute its own value; it accepts {known}"
         if postgresql.get("recovery_conf") and _RECOVERY.match(key):
             yield (
-                f"postgresql.parameters.{key}: Patroni would drop all of postgresql.recovery_conf for it; "
+                f"postgresql.parameters.{key}: it would make Patroni ignore all of postgresql.recovery_conf; "
                 "declare it there"
             )
 
 
-def _limit_problems(values: Mapping[str, Any], least: Mapping[str, int], where: str) -> Iterator[str]:
-    """Yield values that Patroni would replace by its own."""
-    for key, limit in least.items():
+def _limit_problems(values: Mapping[str, Any], minimums: Mapping[str, int], where: str) -> Iterator[str]:
+    """Yield problems with values that Patroni would replace with its own."""
+    for key, limit in minimums.items():
         value = values.get(key)
-        whole = _whole(value)
-        if value is not None and (whole is None or whole < limit):
+        integer = _whole(value)
+        if value is not None and (integer is None or integer < limit):
             yield (
-                f"{where}{key}: {value!r} is refused by Patroni, which would use a value of its own; "
-                f"give a whole number, {limit} or more"
+                f"{where}{key}: {value!r} is rejected by Patroni, which would substitute its own value; "
+                f"use an integer of at least {limit}"
             )
 
 
 def _timing_problems(desired: Mapping[str, Any]) -> Iterator[str]:
-    """Yield a breach of the rule between the three times."""
+    """Yield a problem if loop_wait, retry_timeout and ttl are inconsistent."""
     loop, retry, ttl = (_whole(default if desired.get(key) is None else desired[key]) for key, default in _TIMING)
     if loop is not None and retry is not None and ttl is not None and loop + 2 * retry > ttl:
         yield (
-            f"ttl: loop_wait + 2 * retry_timeout is {loop + 2 * retry}, more than ttl, which is {ttl}; "
-            "Patroni would shorten them by itself. Raise ttl or lower the others"
+            f"ttl: loop_wait + 2 * retry_timeout is {loop + 2 * retry}, which exceeds ttl ({ttl}); "
+            "Patroni would shorten them automatically. Raise ttl or lower the other two"
         )
 
 
@@ -252,7 +256,7 @@ def _mapping(value: Any) -> Mapping[str, Any]:
 
 
 def _problems(desired: Mapping[str, Any]) -> Iterator[str]:
-    """Yield what is wrong: everything that Patroni would drop, replace or publish without an error."""
+    """Yield a problem for everything that Patroni would silently drop, replace or expose."""
     postgresql = _mapping(desired.get("postgresql"))
     parameters = _mapping(postgresql.get("parameters"))
     yield from _key_problems(desired)
@@ -261,7 +265,7 @@ def _problems(desired: Mapping[str, Any]) -> Iterator[str]:
         if _is_secret(path, value):
             yield (
                 f"{'.'.join(path)}: looks like a secret; the dynamic configuration is readable by every client of the "
-                "store and of the REST interface. Put it in each member's own patroni file"
+                "DCS and of the REST API. Put it in each member's local Patroni configuration"
             )
     yield from _limit_problems(desired, _MINIMUM, "")
     yield from _limit_problems(parameters, _MINIMUM_PARAMETERS, "postgresql.parameters.")
@@ -269,7 +273,7 @@ def _problems(desired: Mapping[str, Any]) -> Iterator[str]:
 
 
 def check(desired: Mapping[str, Any]) -> None:
-    """Refuse a wanted configuration that Patroni would silently drop or adjust, or that holds a secret.
+    """Reject a desired configuration that Patroni would silently drop or adjust, or that contains a secret.
 
     Raises ConfigError with one line for each problem.
     """
@@ -279,7 +283,7 @@ def check(desired: Mapping[str, Any]) -> None:
 
 
 def _strip(value: Any) -> Any:
-    """Return a value without the keys that are null: null means absent."""
+    """Return the value without its null keys, because null means absent."""
     if isinstance(value, Mapping):
         return {str(key): _strip(item) for key, item in value.items() if item is not None}
     return value
@@ -292,7 +296,7 @@ def _same(one: Any, other: Any) -> bool:
 
 
 def _kept(path: Path, declared: bool) -> bool:
-    """Tell whether an undeclared key stays because somebody else owns it."""
+    """Return whether an undeclared key is preserved because it is managed externally."""
     return not declared and (path in [(key,) for key in FOREIGN] or (len(path) == 2 and path[0] == "slots"))
 
 
@@ -300,42 +304,42 @@ def _reconcile(current: Mapping[str, Any], desired: Mapping[str, Any], path: Pat
     patch: Config = {}
     after: Config = {}
     for key in sorted({*current, *desired}):
-        here = (*path, key)
-        wanted, present = desired.get(key), current.get(key)
-        if wanted is None:
-            if key in current and _kept(here, key in desired):
-                after[key] = present
+        key_path = (*path, key)
+        desired_value, current_value = desired.get(key), current.get(key)
+        if desired_value is None:
+            if key in current and _kept(key_path, key in desired):
+                after[key] = current_value
             elif key in current:
                 patch[key] = None
-                changes.append(Change(here, present, None))
-        elif isinstance(wanted, Mapping) and isinstance(present, Mapping):
-            below = _reconcile(present, wanted, here, changes)
-            after[key] = below.after
-            if below.patch:
-                patch[key] = below.patch
-        elif key in current and _same(present, wanted):
-            after[key] = present
-        elif isinstance(wanted, Mapping) and key not in current:
-            below = _reconcile({}, wanted, here, changes)
-            if below.after:
-                patch[key] = after[key] = below.after
+                changes.append(Change(key_path, current_value, None))
+        elif isinstance(desired_value, Mapping) and isinstance(current_value, Mapping):
+            nested = _reconcile(current_value, desired_value, key_path, changes)
+            after[key] = nested.after
+            if nested.patch:
+                patch[key] = nested.patch
+        elif key in current and _same(current_value, desired_value):
+            after[key] = current_value
+        elif isinstance(desired_value, Mapping) and key not in current:
+            nested = _reconcile({}, desired_value, key_path, changes)
+            if nested.after:
+                patch[key] = after[key] = nested.after
         else:
-            patch[key] = after[key] = _strip(wanted)
-            changes.append(Change(here, present, after[key]))
+            patch[key] = after[key] = _strip(desired_value)
+            changes.append(Change(key_path, current_value, after[key]))
     return Plan(patch, after, tuple(changes))
 
 
 def plan(current: Mapping[str, Any], desired: Mapping[str, Any]) -> Plan:
-    """Plan the PATCH that turns the current dynamic configuration into the wanted one.
+    """Plan the PATCH that turns the current dynamic configuration into the desired one.
 
-    What is declared is authoritative: a key that is no longer there is removed. The keys of FOREIGN and every single
-    slot are the exception: undeclared they stay as they are, declared as null they are removed.
+    The declaration is authoritative: undeclared keys are removed. The exceptions are EXTERNAL_KEYS and individual
+    slots, which are preserved if undeclared and removed if declared as null.
     """
     return _reconcile(current, desired, (), [])
 
 
 def restart(changes: Iterable[Change]) -> Restart:
-    """Tell which changed parameters need a restart of PostgreSQL, and in which order of members."""
+    """Return the changed parameters that require a PostgreSQL restart, and the restart order."""
     raised: list[str] = []
     lowered: list[str] = []
     other: list[str] = []
@@ -357,12 +361,12 @@ def restart(changes: Iterable[Change]) -> Restart:
 
 
 def pending_restart(cluster: Mapping[str, Any]) -> list[str]:
-    """Return the names of members that wait for a restart, from Patroni's answer to GET /cluster."""
+    """Return the names of the members with a pending restart, from Patroni's response to GET /cluster."""
     return sorted(member["name"] for member in cluster.get("members", ()) if member.get("pending_restart"))
 
 
 def mask(value: Any, path: Path = ("",)) -> Any:
-    """Return a configuration with whatever looks like a secret hidden, for people to read."""
+    """Return the configuration for display, with anything that looks like a secret masked."""
     if isinstance(value, Mapping):
         return {
             str(key): MASK if _SECRET_KEY.search(str(key)) else mask(item, (*path, str(key)))
@@ -374,9 +378,9 @@ def mask(value: Any, path: Path = ("",)) -> Any:
 
 
 def to_yaml(value: Mapping[str, Any], indent: str = "") -> str:
-    """Write a configuration as YAML with sorted keys, for a diff; empty text for an empty one.
+    """Render a configuration as YAML with sorted keys, for a diff; an empty one renders as an empty string.
 
-    The standard library has no YAML; scalars are written as JSON, which YAML reads.
+    The standard library has no YAML support, so scalars are written as JSON, which is valid YAML.
     """
     lines = []
     for key in sorted(value):

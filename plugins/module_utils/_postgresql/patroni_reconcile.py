@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Bring a live cluster's dynamic configuration to what is wanted: read, one PATCH, see it on every live member."""
+"""Reconcile a live cluster's dynamic configuration: read it, send one PATCH, and verify it on every live member."""
 
 from __future__ import annotations
 
@@ -18,14 +18,14 @@ from ansible_collections.holdfast.platform.plugins.module_utils._postgresql.patr
     UnavailableError,
 )
 
-#: Seconds beyond Patroni's own loop until a member must have taken a change over.
+#: Seconds that a member has to apply a change, in addition to Patroni's loop_wait.
 GRACE = 10
-#: Seconds for a member to notice that a parameter waits for a restart, after it took the change over.
+#: Seconds that a member has to flag a pending restart after it applied the change.
 NOTICE = 10
 
 
 class Client(Protocol):
-    """What this needs of `patroni_rest.Client`."""
+    """The subset of `patroni_rest.Client` that this module uses."""
 
     urls: list[str]
 
@@ -33,16 +33,16 @@ class Client(Protocol):
         """Send one request to one member."""
 
     def first(self, path: str, *, patience: float = 0) -> tuple[str, Any]:
-        """Ask the members in turn."""
+        """Try the members in order and return the first response."""
 
 
 class NotConvergedError(Exception):
-    """The cluster does not show what was written."""
+    """The cluster does not report the configuration that was written."""
 
 
 @dataclass(frozen=True)
 class Outcome:
-    """What was found and done. `url` is the member that was asked, None when nothing runs yet (check mode)."""
+    """The result of a reconciliation. `url` is the queried member, or None if none is running yet (check mode)."""
 
     url: str | None
     before: patroni.Config
@@ -60,9 +60,9 @@ def reconcile(
     clock: Callable[[], float] = time.monotonic,
     sleep: Callable[[float], None] = time.sleep,
 ) -> Outcome:
-    """Reconcile the configuration; with `check` only tell what would be done.
+    """Reconcile the configuration; with `check`, only report what would change.
 
-    timeout: seconds in which some member must answer. Raises patroni.ConfigError, UnavailableError, FailedError,
+    timeout: seconds to wait for any member to respond. Raises patroni.ConfigError, UnavailableError, FailedError,
     NotConvergedError.
     """
     patroni.check(desired)
@@ -87,7 +87,7 @@ def reconcile(
 
 
 def _number(value: Any) -> float:
-    """Return a setting in seconds, Patroni's default of loop_wait when it is absent or odd."""
+    """Return a setting in seconds, or Patroni's default loop_wait if it is missing or invalid."""
     try:
         return float(value)
     except (TypeError, ValueError):
@@ -97,13 +97,13 @@ def _number(value: Any) -> float:
 def _write(
     client: Client, url: str, before: patroni.Config, desired: Mapping[str, Any], plan: patroni.Plan
 ) -> tuple[patroni.Config, patroni.Plan]:
-    """Send the PATCH; when another writer was faster (409), plan again from what it left."""
+    """Send the PATCH; after a conflict with another writer (409), plan again from the new configuration."""
     for attempt in range(3):
         try:
             client.request(url, "/config", method="PATCH", body=plan.patch)
             break
         except LostError:
-            break  # whether it was written, the members tell
+            break  # the members are checked afterward to see whether the write succeeded
         except FailedError as error:
             if error.status != 409 or attempt == 2:
                 raise
@@ -121,12 +121,12 @@ def _confirm(
     clock: Callable[[], float],
     sleep: Callable[[float], None],
 ) -> list[str]:
-    """Wait until every member that answers shows the new configuration; return their addresses.
+    """Wait until every reachable member reports the new configuration, and return their addresses.
 
-    A member serves the configuration of its last loop, so this also tells that it has taken the change over.
+    A member serves the configuration from its last HA loop, so this also confirms that it has applied the change.
     """
     deadline = clock() + seconds
-    waiting, seen = list(client.urls), []
+    waiting, confirmed = list(client.urls), []
     while True:
         for url in list(waiting):
             try:
@@ -138,21 +138,21 @@ def _confirm(
                 continue
             if not patroni.plan(current, desired).patch:
                 waiting.remove(url)
-                seen.append(url)
+                confirmed.append(url)
         if not waiting or clock() >= deadline:
             break
         sleep(0.5)
     stale = [url for url in waiting if _differs(client, url, desired)]
-    if stale or not seen:
+    if stale or not confirmed:
         raise NotConvergedError(
-            f"{', '.join(stale) or 'no member'} did not show the new configuration within {seconds:g} s; "
-            "either its store is out of reach or somebody else changes the configuration too"
+            f"{', '.join(stale) or 'no member'} did not report the new configuration within {seconds:g} s; "
+            "either the DCS is unreachable or another client is also changing the configuration"
         )
-    return seen
+    return confirmed
 
 
 def _differs(client: Client, url: str, desired: Mapping[str, Any]) -> bool:
-    """Tell whether a member that answers still shows another configuration; one that is down does not count."""
+    """Return whether a member still reports a different configuration; False if it is down."""
     try:
         return bool(patroni.plan(client.request(url, "/config"), desired).patch)
     except (AbsentError, FailedError):
@@ -166,9 +166,9 @@ def _pending(client: Client, url: str) -> tuple[str, ...]:
 def _notice(
     client: Client, members: list[str], seconds: float, clock: Callable[[], float], sleep: Callable[[float], None]
 ) -> set[str]:
-    """Ask members themselves whether they wait for a restart: the cluster's own list is one loop behind."""
+    """Query each member for a pending restart, because the cluster view is one HA loop behind."""
     deadline = clock() + seconds
-    waiting, found = set(members), set()
+    waiting, names = set(members), set()
     while waiting:
         for url in sorted(waiting):
             try:
@@ -177,9 +177,9 @@ def _notice(
                 state = {}
             if state.get("pending_restart"):
                 waiting.discard(url)
-                name = state.get("patroni", {}).get("name")  # members tell it since Patroni 3.1
-                found.update([name] if name else [])
+                name = state.get("patroni", {}).get("name")  # reported since Patroni 3.1
+                names.update([name] if name else [])
         if clock() >= deadline:
             break
         sleep(0.5)
-    return found
+    return names

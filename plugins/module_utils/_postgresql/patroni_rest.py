@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A client of Patroni's REST interface, which says in words what Patroni's answers mean."""
+"""A Patroni REST API client that turns HTTP statuses into readable errors."""
 
 from __future__ import annotations
 
@@ -17,17 +17,17 @@ __all__ = ["AbsentError", "Client", "FailedError", "LostError", "UnavailableErro
 
 
 class Client(rest.Client):
-    """Talks to the Patroni of each member."""
+    """Client for the Patroni REST API of each member."""
 
     def explain(self, status: int, text: str, method: str) -> str:
-        """Say in words what an HTTP status of Patroni means."""
-        known = {
+        """Return a readable message for a Patroni HTTP status."""
+        messages = {
             401: "wrong user name or password",
-            403: "this client may not do that (client certificate or allow list)",
-            409: "somebody else changed the configuration at the same moment",
-            502: "the cluster has no dynamic configuration yet: it is not initialized, or its store does not answer",
-            503: "the dynamic configuration is gone from the store",
+            403: "this client is not permitted (client certificate or allowlist)",
+            409: "another client changed the configuration concurrently",
+            502: "the cluster has no dynamic configuration yet: it is not initialized, or the DCS is not responding",
+            503: "the dynamic configuration is missing from the DCS",
         }
-        # What Patroni says of an action (POST) it says in words of its own.
-        reason = (method == "POST" and text) or known.get(status) or text or "no reason given"
+        # For actions (POST), Patroni returns its own error message.
+        reason = (method == "POST" and text) or messages.get(status) or text or "no reason given"
         return f"HTTP {status}: {reason[:500]}"

@@ -1,10 +1,11 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Carry out the restarts of PostgreSQL that changed parameters wait for: one member at a time, in the right order.
+"""Rolling restart of PostgreSQL for changed parameters, one member at a time and in the required order.
 
-What Patroni reports decides (`pending_restart`, with old and new values since Patroni 4.0), not what a run has changed:
-a run that was cut off is finished by the next. Order: PostgreSQL manual, "Hot Standby / Administrator's Overview".
+The restarts depend on what Patroni reports (`pending_restart`, with old and new values since Patroni 4.0), not on what
+this run changed, so the next run completes an interrupted one. For the order, see the PostgreSQL manual, "Hot Standby /
+Administrator's Overview".
 """
 
 from __future__ import annotations
@@ -28,36 +29,36 @@ ATTEMPTS = 3
 
 
 class Adapter(guard.Adapter, Protocol):
-    """What this needs of `guard.Adapter`."""
+    """The subset of `guard.Adapter` that this module uses."""
 
     def load(self) -> State:
-        """Look at the cluster."""
+        """Read the cluster state."""
 
     def restart(self, name: str) -> None:
-        """Restart PostgreSQL of a member and wait for its end."""
+        """Restart PostgreSQL on a member and wait for completion."""
 
 
 def _moves(member: Member) -> set[str]:
-    """Tell whether limits that the order depends on are `raised` or `lowered` by a restart; both when unknown."""
+    """Return whether a restart leaves order-sensitive limits `raised` or `lowered`; both if unknown."""
     if not member.pending:
         return {"raised", "lowered"} if member.pending_restart else set()
-    found = set()
+    directions = set()
     for name, values in member.pending.items():
         old, new = guc.number(values.get("old_value")), guc.number(values.get("new_value"))
         if name in ORDERED and old is not None and new is not None and old != new:
-            found.add("raised" if new > old else "lowered")
-    return found
+            directions.add("raised" if new > old else "lowered")
+    return directions
 
 
 def in_place(member: Member) -> bool:
-    """Tell whether a leader has to restart as the leader: standbys can't have less than it has."""
+    """Return whether a leader must restart without a switchover, because standbys cannot have lower limits."""
     return _moves(member) == {"lowered"}
 
 
 def due(state: State) -> str:
-    """Name the member that is to restart next; empty when none waits.
+    """Return the next member to restart, or an empty string if no restart is pending.
 
-    Standbys before the leader, except for a limit that is lowered: a standby can't start with less than its primary.
+    Standbys restart before the leader unless a limit is lowered: a standby cannot start with less than its primary.
     """
     pending = [member for _, member in sorted(state.members.items()) if member.pending_restart]
     leader = next((member for member in pending if member.role in LEADERS), None)
@@ -70,9 +71,9 @@ def due(state: State) -> str:
 
 
 def first(state: State, restart: Restart) -> str:
-    """Name the member that restarts first after a change that is not written yet; empty when nobody leads.
+    """Return the first member to restart for a change that is not written yet; empty if there is no leader.
 
-    A standby, except for a limit that is only lowered.
+    This is a standby, unless limits are only lowered.
     """
     leader = next((name for name, member in sorted(state.members.items()) if member.role in LEADERS), "")
     standbys = [name for name in sorted(state.members) if name != leader]
@@ -82,27 +83,27 @@ def first(state: State, restart: Restart) -> str:
 def carry_out(
     adapter: Adapter, lock: Callable[[str], Lock], timeout: float, clock: wait.Clock = wait.REAL
 ) -> list[str]:
-    """Restart every member that waits for it, each under guard. lock makes the lock for a member.
+    """Restart each member with a pending restart, under the guard; `lock` creates the lock for a member.
 
-    Returns what was done, in words. Raises guard.Refused or Failed; the rest then waits for the next run.
+    Returns a description of each action. Raises guard.Refused or Failed, leaving the other restarts to the next run.
     """
-    done: list[str] = []
+    actions: list[str] = []
     attempts: Counter[str] = Counter()
     while True:
         state = adapter.load()
         name = due(state)
         if not name:
-            return done
+            return actions
         attempts[name] += 1
         if attempts[name] > ATTEMPTS:
-            raise Failed(f"{name} still waits for a restart after {ATTEMPTS} of them")
-        wish = guard.Stop(name, leader=not in_place(state.members[name]), timeout=timeout)
-        successor = guard.stop(adapter, lock(name), wish, functools.partial(_restart, adapter, name), clock)
-        done.extend([f"switch over from {name} to {successor}"] if successor else [])
-        done.append(f"restart {name}")
+            raise Failed(f"{name} still has a pending restart after {ATTEMPTS} restarts")
+        request = guard.Stop(name, leader=not in_place(state.members[name]), timeout=timeout)
+        successor = guard.stop(adapter, lock(name), request, functools.partial(_restart, adapter, name), clock)
+        actions.extend([f"switch over from {name} to {successor}"] if successor else [])
+        actions.append(f"restart {name}")
 
 
 def _restart(adapter: Adapter, name: str) -> None:
-    """Restart a member, unless the switchover has done so: a former leader starts anew as a standby."""
+    """Restart a member unless the switchover already did: the former leader restarts as a standby."""
     if adapter.load().members[name].pending_restart:
         adapter.restart(name)

@@ -1,9 +1,9 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What to restore, and out of which backup: pure decisions over what `pgbackrest info --output=json` says.
+"""Selection of the recovery target and the backup: pure functions over the output of `pgbackrest info --output=json`.
 
-The shape of that answer: https://pgbackrest.org/command.html, section Info Command.
+Output format: https://pgbackrest.org/command.html, section Info Command.
 """
 
 from __future__ import annotations
@@ -17,7 +17,7 @@ from typing import Any
 
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
 
-#: A time with its zone: 2026-11-21 14:03:00+01:00, 2026-11-21T13:03:00.5Z
+#: A timestamp with a time zone: 2026-11-21 14:03:00+01:00, 2026-11-21T13:03:00.5Z
 _TIME = re.compile(
     r"(\d{4}-\d\d-\d\d)[T ](\d\d:\d\d)(?::(\d\d(?:\.\d{1,6})?))?\s*(Z|UTC|[+-]\d\d(?::?\d\d)?)?", re.IGNORECASE
 )
@@ -27,10 +27,10 @@ _NAME = re.compile(r"[^\x00-\x1f'\"\\]{1,63}")
 
 @dataclass(frozen=True)
 class Target:
-    """Where recovery ends. kind is `newest`, `time`, `xid` or `name`; value is in PostgreSQL's form, a time in UTC.
+    """A recovery target. `kind` is `newest`, `time`, `xid` or `name`; `value` is in PostgreSQL's format, times in UTC.
 
-    exclusive: end just before the transaction (xid), or before commits at exactly that time. timeline: number of the
-    timeline to follow, 0 for the newest.
+    exclusive: stop just before the transaction (xid), or before commits at exactly that time. timeline: the timeline
+    to follow, 0 for the latest.
     """
 
     kind: str = "newest"
@@ -39,25 +39,25 @@ class Target:
     timeline: int = 0
 
     def __str__(self) -> str:
-        """Return it in words."""
-        said = "the newest state" if self.kind == "newest" else f"{self.kind} {self.value}"
+        """Return a readable description of the target."""
+        description = "the latest state" if self.kind == "newest" else f"{self.kind} {self.value}"
         return (
-            said
+            description
             + (" (exclusive)" if self.exclusive else "")
             + (f" on timeline {self.timeline}" if self.timeline else "")
         )
 
     @property
     def moment(self) -> datetime | None:
-        """The time that is asked for, if it is one."""
+        """The target time, or None for other kinds of target."""
         return datetime.strptime(self.value, "%Y-%m-%d %H:%M:%S.%f%z") if self.kind == "time" else None
 
 
 @dataclass(frozen=True)
 class Backup:
-    """One backup in one repository: begin and end as seconds since 1970, size of the database in bytes.
+    """One backup in one repository. `start` and `stop` are Unix timestamps; `size` is the database size in bytes.
 
-    end: the LSN at which it is consistent, as a number; 0 when pgBackRest does not say.
+    end: the LSN at which the backup is consistent, as an integer; 0 if pgBackRest does not report it.
     """
 
     label: str
@@ -74,9 +74,9 @@ class Backup:
 
 @dataclass(frozen=True)
 class Repository:
-    """One repository: why it can't be read (empty when it can), and what it holds per system.
+    """One repository: its read error (empty if it is readable) and its contents by system identifier.
 
-    newest_wal: the newest segment; archives: the directories of its WAL.
+    newest_wal: the latest WAL segment. archives: the WAL archive directories.
     """
 
     key: int
@@ -87,47 +87,47 @@ class Repository:
 
 @dataclass(frozen=True)
 class Lineage:
-    """The timeline that recovery follows, and the LSN at which it left each older one that it grew out of."""
+    """The timeline that recovery follows, and the LSN at which it branched off each ancestor timeline."""
 
     timeline: int
     left: Mapping[int, int] = field(default_factory=dict)
 
     def holds(self, backup: Backup) -> bool:
-        """Whether the way from a backup leads onto this timeline: not from what an earlier restore has cut off.
+        """Return whether the backup is in this timeline's history, not on a branch abandoned by an earlier restore.
 
-        PostgreSQL refuses all others (StartupXLOG: "requested timeline is not a child of this server's history").
+        PostgreSQL rejects other backups (StartupXLOG: "requested timeline is not a child of this server's history").
         """
         return backup.timeline == self.timeline or backup.end <= self.left.get(backup.timeline, -1)
 
 
 @dataclass(frozen=True)
 class Stock:
-    """What the repositories hold of one stanza; lineages by system, where there is more than the first timeline."""
+    """The repository contents for one stanza. `lineages` covers the systems that have more than one timeline."""
 
     repositories: Sequence[Repository] = ()
     backups: Sequence[Backup] = ()
     lineages: Mapping[str, Lineage] = field(default_factory=dict)
 
     def holds(self, backup: Backup) -> bool:
-        """Whether recovery can go on from a backup to where its system ended."""
+        """Return whether the backup can be recovered to the end of its system's timeline."""
         lineage = self.lineages.get(backup.system)
         return lineage is None or lineage.holds(backup)
 
 
 def parse_time(text: str) -> datetime:
-    """A time with its zone, in UTC. Raises Failed for one without a zone, and for what is no time."""
+    """Parse a timestamp with a time zone into UTC. Raises Failed if it is invalid or has no time zone."""
     match = _TIME.fullmatch(text.strip())
     if not match:
-        raise Failed(f"time: '{text}' is no time; write it as in 2026-11-21 14:03:00+00:00")
+        raise Failed(f"time: '{text}' is not a valid time; use the format 2026-11-21 14:03:00+00:00")
     day, minute, second, zone = match.groups()
     if not zone:
-        raise Failed(f"time: '{text}' has no time zone; write {text.strip()}+00:00 if it is UTC")
+        raise Failed(f"time: '{text}' has no time zone; use {text.strip()}+00:00 for UTC")
     if zone.upper() in ("Z", "UTC"):
         zone = "+0000"
     zone = zone.replace(":", "").ljust(5, "0")
-    whole, _, fraction = (second or "00").partition(".")
+    seconds, _, fraction = (second or "00").partition(".")
     try:
-        moment = datetime.strptime(f"{day} {minute}:{whole}.{fraction.ljust(6, '0')}{zone}", "%Y-%m-%d %H:%M:%S.%f%z")
+        moment = datetime.strptime(f"{day} {minute}:{seconds}.{fraction.ljust(6, '0')}{zone}", "%Y-%m-%d %H:%M:%S.%f%z")
     except ValueError as error:
         raise Failed(f"time: '{text}' does not exist: {error}") from error
     return moment.astimezone(timezone.utc)
@@ -142,58 +142,58 @@ def parse_target(
     timeline: int = 0,
     now: datetime,
 ) -> Target:
-    """The target that was asked for. Raises Failed for two of them, a time in the future, or one that can't be."""
-    given = {kind: value for kind, value in (("time", time), ("xid", xid), ("name", name)) if value not in (None, "")}
-    if len(given) > 1:
-        raise Failed(f"{' and '.join(given)}: give one of them")
-    if exclusive and "time" not in given and "xid" not in given:
-        raise Failed("exclusive: goes with time or xid only")
-    if not given:
+    """Parse the requested recovery target. Raises Failed for multiple targets, a future time or an invalid value."""
+    targets = {kind: value for kind, value in (("time", time), ("xid", xid), ("name", name)) if value not in (None, "")}
+    if len(targets) > 1:
+        raise Failed(f"{' and '.join(targets)}: specify only one of them")
+    if exclusive and "time" not in targets and "xid" not in targets:
+        raise Failed("exclusive: is only valid with time or xid")
+    if not targets:
         return Target(timeline=timeline)
-    ((kind, raw),) = given.items()
+    ((kind, raw),) = targets.items()
     value = str(raw)
     if kind == "time":
         moment = parse_time(value)
         if moment > now:
-            raise Failed(f"time: {moment.isoformat(' ')} is in the future; it is {now.isoformat(' ', 'seconds')} now")
+            raise Failed(f"time: {moment.isoformat(' ')} is in the future; it is now {now.isoformat(' ', 'seconds')}")
         value = moment.strftime("%Y-%m-%d %H:%M:%S.%f+0000")
     elif kind == "xid" and not (value.isdigit() and int(value) > 2):
-        raise Failed(f"xid: '{value}' is no transaction; it is a number above 2, as pg_current_xact_id() says")
+        raise Failed(f"xid: '{value}' is not a transaction ID; use a number above 2, as from pg_current_xact_id()")
     elif kind == "name" and not _NAME.fullmatch(value):
-        raise Failed("name: a restore point has at most 63 characters, and no quotes or backslashes")
+        raise Failed("name: a restore point name must have at most 63 characters and no quotes or backslashes")
     return Target(kind, value, exclusive, timeline)
 
 
 def parse_info(text: str, stanza: str) -> Stock:
-    """Repositories and backups out of pgBackRest's answer. Raises Failed when it is none."""
+    """Parse the repositories and backups from `pgbackrest info` output. Raises Failed if the output is invalid."""
     try:
-        answer = json.loads(text, strict=False)  # with a wrong key, what a message quotes is bytes of all kinds
+        info = json.loads(text, strict=False)  # with a wrong key, error messages quote arbitrary bytes
     except ValueError as error:
-        raise Failed(f"pgbackrest info: no JSON (is the key wrong?): {text[:300]}") from error
-    found = next((entry for entry in answer if entry["name"] == stanza), None)
-    if found is None:
-        raise Failed(f"no repository knows the stanza '{stanza}'; did it ever back up?")
-    systems = {(entry["repo-key"], entry["id"]): str(entry["system-id"]) for entry in found.get("db", ())}
+        raise Failed(f"pgbackrest info: output is not JSON (is the key wrong?): {text[:300]}") from error
+    stanza_info = next((entry for entry in info if entry["name"] == stanza), None)
+    if stanza_info is None:
+        raise Failed(f"no repository has the stanza '{stanza}'; was it ever backed up?")
+    systems = {(entry["repo-key"], entry["id"]): str(entry["system-id"]) for entry in stanza_info.get("db", ())}
     newest: dict[int, dict[str, str]] = {}
     archives: dict[int, dict[str, list[str]]] = {}
-    for entry in found.get("archive", ()):
+    for entry in stanza_info.get("archive", ()):
         repo, system = entry["database"]["repo-key"], entry["database"]["id"]
         system = systems.get((repo, system), "")
         if entry.get("max"):
-            known = newest.setdefault(repo, {})
-            known[system] = max(entry["max"], known.get(system, ""))
+            latest_by_system = newest.setdefault(repo, {})
+            latest_by_system[system] = max(entry["max"], latest_by_system.get(system, ""))
         archives.setdefault(repo, {}).setdefault(system, []).append(entry["id"])
     repositories = [
         Repository(
             entry["key"], _problem(entry["status"]), newest.get(entry["key"], {}), archives.get(entry["key"], {})
         )
-        for entry in found.get("repo", ())
+        for entry in stanza_info.get("repo", ())
     ]
-    return Stock(tuple(repositories), tuple(_backup(entry, systems) for entry in found.get("backup", ())))
+    return Stock(tuple(repositories), tuple(_backup(entry, systems) for entry in stanza_info.get("backup", ())))
 
 
 def _problem(status: Mapping[str, Any]) -> str:
-    # 0: ok. 2: no valid backups, which is said elsewhere, with what was asked for.
+    # 0: OK. 2: no valid backups, which is reported elsewhere together with the requested target.
     return "" if status["code"] in (0, 2) else " ".join(str(status["message"]).split())
 
 
@@ -214,57 +214,58 @@ def _backup(entry: Mapping[str, Any], systems: Mapping[tuple[int, int], str]) ->
 
 
 def parse_lsn(text: str) -> int:
-    """An LSN (`16/B374D848`) as a number; 0 for none."""
+    """Convert an LSN (`16/B374D848`) to an integer; 0 if there is none."""
     high, slash, low = text.partition("/")
     return (int(high, 16) << 32 | int(low, 16)) if slash else 0
 
 
 def parse_history(timeline: int, text: str) -> Lineage:
-    """The lineage of a timeline out of its history file.
+    """Parse a timeline history file.
 
-    Its lines are `<older timeline> <LSN at which it was left> <reason>` (PostgreSQL, access/transam/timeline.c).
+    Each line is `<parent timeline> <switchpoint LSN> <reason>` (PostgreSQL, access/transam/timeline.c).
     """
     lines = (line.split() for line in text.splitlines() if not line.startswith("#"))
-    return Lineage(timeline, {int(words[0]): parse_lsn(words[1]) for words in lines if len(words) > 1})
+    return Lineage(timeline, {int(columns[0]): parse_lsn(columns[1]) for columns in lines if len(columns) > 1})
 
 
 def choose(target: Target, stock: Stock, label: str | None = None) -> Backup:
-    """The backup to begin with: the newest sound one that ends before the target and from which a way leads there.
+    """Select the latest intact backup that ends before the target and from which the target is reachable.
 
-    label takes this one instead, damaged or not. Of two copies the one in the repository with the smaller number is
-    taken. Raises Failed with the reason when none fits: what is wrong with each repository, or with each backup.
+    `label` selects that backup instead, even if it is damaged. If several repositories have the backup, the lowest
+    repository number wins. If no backup is suitable, raises Failed with the problem of each repository or backup.
     """
-    troubles = [f"repository {one.key}: {one.problem}" for one in stock.repositories if one.problem]
+    errors = [f"repository {one.key}: {one.problem}" for one in stock.repositories if one.problem]
     readable = {one.key for one in stock.repositories if not one.problem}
     if not readable:
-        raise Failed(f"no repository can be read: {'; '.join(troubles) or 'none is configured'}")
-    known = sorted((one for one in stock.backups if one.repo in readable), key=lambda one: (-one.stop, one.repo))
-    if not known:
-        raise Failed("; ".join(["no backup in the repositories that can be read", *troubles]))
-    fitting = [one for one in known if label in (None, "", one.label)]
-    if not fitting:
-        raise Failed(f"set: there is no backup {label}; there are {', '.join(_labels(known))}")
+        raise Failed(f"no repository can be read: {'; '.join(errors) or 'none is configured'}")
+    available = sorted((one for one in stock.backups if one.repo in readable), key=lambda one: (-one.stop, one.repo))
+    if not available:
+        raise Failed("; ".join(["no backup in the readable repositories", *errors]))
+    matching = [one for one in available if label in (None, "", one.label)]
+    if not matching:
+        raise Failed(f"set: backup {label} does not exist; available backups: {', '.join(_labels(available))}")
     moment = target.moment
-    before = [one for one in fitting if moment is None or one.stop < moment.timestamp()]
+    before = [one for one in matching if moment is None or one.stop < moment.timestamp()]
     if not before:
-        oldest = fitting[-1]
+        oldest = matching[-1]
         ended = datetime.fromtimestamp(oldest.stop, timezone.utc).isoformat(" ")
-        said = f"no backup ends before {target}; the oldest, {oldest.label}, ended at {ended}"
-        raise Failed("; ".join([f"{said} on timeline {oldest.timeline}", *troubles]))
-    leading = [one for one in before if stock.holds(one)]
-    if not leading:
-        known_on = ", ".join(
+        message = f"no backup ends before {target}; the oldest, {oldest.label}, ended at {ended}"
+        raise Failed("; ".join([f"{message} on timeline {oldest.timeline}", *errors]))
+    reachable = [one for one in before if stock.holds(one)]
+    if not reachable:
+        candidates = ", ".join(
             f"{label} (timeline {on})" for label, on in sorted({(one.label, one.timeline) for one in before})
         )
-        said = (
-            f"no way leads to {target} from {known_on}; what an earlier restore cut off is reached on its own timeline"
+        message = (
+            f"the recovery target ({target}) is not reachable from {candidates} on this timeline; "
+            "if an earlier restore abandoned that history, select its timeline"
         )
-        raise Failed("; ".join([f"{said} (postgresql_restore_timeline)", *troubles]))
-    sound = [one for one in leading if label or not one.damaged]
-    if not sound:
-        said = f"there are damaged pages in {', '.join(_labels(leading))}; to take one all the same, name it"
-        raise Failed("; ".join([f"{said} (postgresql_restore_set)", *troubles]))
-    return sound[0]
+        raise Failed("; ".join([f"{message} (postgresql_restore_timeline)", *errors]))
+    intact = [one for one in reachable if label or not one.damaged]
+    if not intact:
+        message = f"there are damaged pages in {', '.join(_labels(reachable))}; to use such a backup anyway, select it"
+        raise Failed("; ".join([f"{message} (postgresql_restore_set)", *errors]))
+    return intact[0]
 
 
 def _labels(backups: Iterable[Backup]) -> list[str]:
@@ -272,9 +273,9 @@ def _labels(backups: Iterable[Backup]) -> list[str]:
 
 
 def arguments(target: Target, backup: Backup) -> list[str]:
-    """The options of `pgbackrest restore`. Recovery waits at the target: promotion is a step of its own.
+    """Return the options for `pgbackrest restore`. Recovery pauses at the target; promotion is a separate step.
 
-    The newest state has no target to wait at. A standby without a leader replays all that there is and then waits.
+    The latest state has no target to pause at, so it uses a standby without a primary, which replays all WAL and waits.
     """
     options = [f"--set={backup.label}", f"--repo={backup.repo}"]
     if target.kind == "newest":
@@ -289,15 +290,15 @@ def arguments(target: Target, backup: Backup) -> list[str]:
 
 
 def newest_wal(repositories: Iterable[Repository], system: str, timeline: int = 0) -> str:
-    """The newest WAL segment that any readable repository has, of one timeline or of all (0); empty without any."""
+    """Return the latest WAL segment in any readable repository, on one timeline or on any (0); empty if none."""
     segments = [
         one.newest_wal[system] for one in repositories if not one.problem and one.newest_wal.get(system)
-    ]  # names of segments sort as their timelines and places do
+    ]  # segment names sort by timeline, then by position
     return max((one for one in segments if timeline in (0, int(one[:8], 16))), default="")
 
 
 def segment(timeline: int, lsn: str, segment_bytes: int = 16 * 1024 * 1024) -> str:
-    """The name of the WAL segment that holds the byte before an LSN (the last byte that was replayed).
+    """Return the name of the WAL segment that contains the byte before an LSN (the last replayed byte).
 
     PostgreSQL: XLogFileName in src/include/access/xlog_internal.h.
     """

@@ -1,12 +1,12 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Which passphrases open a pgBackRest repository.
+"""Passphrase rotation for a pgBackRest repository.
 
-The passphrase encrypts archive.info and backup.info alone; they hold the keys of all that lies below (pgBackRest,
-"Encryption"). Each has a copy beside it, which pgBackRest reads when it can't read the first (src/info/info.c,
-infoLoad). So a repository is open to two passphrases at once: to one by the files, to the other by their copies. A
-backup writes backup.info and its copy anew with the passphrase that it began with, so every phase looks again.
+The passphrase encrypts only archive.info and backup.info, which contain the keys for all other files (pgBackRest,
+"Encryption"). Each has a `.copy` file that pgBackRest falls back to if it cannot read the original (src/info/info.c,
+infoLoad). A repository can therefore accept two passphrases at once: one for the originals and one for the `.copy`
+files. A backup rewrites backup.info and its `.copy` with the passphrase it started with, so every phase rechecks them.
 """
 
 from __future__ import annotations
@@ -20,18 +20,18 @@ from ansible_collections.holdfast.platform.plugins.module_utils._cluster.alone i
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Done, Failed, run
 
 CONFIGURATIONS = "/etc/pgbackrest/stores"
-#: What the program that makes copies holds all the while.
+#: The lock that the backup script holds while it runs.
 LOCK = Path("/var/lib/holdfast/postgresql-backup/run.lock")
 _COPY = ".copy"
-#: How pgBackRest ends when a passphrase is wrong: CryptoError, or FormatError when its padding is right by chance; and
-#: FileMissingError, when a file is lost and its copy is not.
+#: pgBackRest's exit codes for a wrong passphrase: CryptoError, or FormatError if the padding is valid by chance; and
+#: FileMissingError, if a file is lost but its `.copy` is not.
 _WRONG = (95, 29, 55)
 _BEGINNING = "[backrest]\n"
 
 
 @dataclass(frozen=True)
 class Passphrases:
-    """current: what members use; other: what has to open the repository besides, if any; retired: what must not."""
+    """The passphrases: `current` is used by the members, `other` must also work if set, and `retired` must not."""
 
     current: str = field(repr=False)
     other: str = field(default="", repr=False)
@@ -39,7 +39,7 @@ class Passphrases:
 
     @property
     def known(self) -> list[str]:
-        """Those that a file can have."""
+        """The passphrases that a file may be encrypted with."""
         return [one for one in (self.current, self.other, self.retired) if one]
 
 
@@ -52,57 +52,57 @@ class Repository:
 
     @property
     def files(self) -> list[str]:
-        """Those that a passphrase encrypts."""
+        """The files that the passphrase encrypts."""
         return [f"archive/{self.stanza}/archive.info", f"backup/{self.stanza}/backup.info"]
 
     def get(self, file: str, passphrase: str) -> str | None:
-        """What a file says; None when this passphrase does not open it. Raises Failed, also when there is none."""
-        done = self._run("repo-get", file, passphrase)
-        if done.status in _WRONG or (not done.status and not done.out.startswith(_BEGINNING)):
+        """Return a file's content, or None if the passphrase is wrong. Raises Failed, also if the file is missing."""
+        result = self._run("repo-get", file, passphrase)
+        if result.status in _WRONG or (not result.status and not result.out.startswith(_BEGINNING)):
             return None
-        if done.status:
-            raise Failed(f"store {self.store}: {file}: {' '.join((done.out + done.err).split())[-300:]}")
-        if "\ufffd" in done.out:
-            raise Failed(f"store {self.store}: {file}: holds what is no text")
-        return done.out
+        if result.status:
+            raise Failed(f"store {self.store}: {file}: {' '.join((result.out + result.err).split())[-300:]}")
+        if "\ufffd" in result.out:
+            raise Failed(f"store {self.store}: {file}: content is not valid text")
+        return result.out
 
     def put(self, file: str, text: str, passphrase: str) -> None:
         """Replace a file, and read it back. Raises Failed."""
-        done = self._run("repo-put", file, passphrase, text)
-        if done.status or self.get(file, passphrase) != text:
+        result = self._run("repo-put", file, passphrase, text)
+        if result.status or self.get(file, passphrase) != text:
             raise Failed(
-                f"store {self.store}: {file}: can't be written: {' '.join((done.out + done.err).split())[-300:]}"
+                f"store {self.store}: {file}: write failed: {' '.join((result.out + result.err).split())[-300:]}"
             )
 
     def exists(self) -> bool:
-        """Whether there is a repository: its first copy makes it, with the passphrase of that day."""
-        listed = self._run("repo-ls", f"backup/{self.stanza}", "")
-        if listed.status:
-            raise Failed(f"store {self.store}: {' '.join((listed.out + listed.err).split())[-300:]}")
-        return "backup.info" in listed.out.split()
+        """Return whether the repository exists. The initial backup creates it with the then-current passphrase."""
+        result = self._run("repo-ls", f"backup/{self.stanza}", "")
+        if result.status:
+            raise Failed(f"store {self.store}: {' '.join((result.out + result.err).split())[-300:]}")
+        return "backup.info" in result.out.split()
 
     def _run(self, command: str, path: str, passphrase: str, text: str = "") -> Done:
         argv = ["runuser", "-u", "postgres", "--", "pgbackrest", f"--config={CONFIGURATIONS}/{self.store}.conf"]
         argv += [f"--stanza={self.stanza}", "--log-level-console=off", "--log-level-stderr=warn", command, path]
-        # What is in the environment goes before what is in the file.
+        # The environment takes precedence over the configuration file.
         env = {"PGBACKREST_REPO1_CIPHER_PASS": passphrase} if passphrase else {}
         return run(argv, env=env, stdin=text, check=False, timeout=120)
 
 
 def ensure(repository: Repository, passphrases: Passphrases, *, check: bool) -> bool:
-    """Let a repository be opened by what is wanted. Returns whether anything was, or would be, changed. Raises Failed.
+    """Make the repository accept the desired passphrases, and return whether it changed or would. Raises Failed.
 
-    A copy is written before its file: whoever uses the file's passphrase of before finds it in the copy meanwhile.
+    The `.copy` file is written first, so a client that still uses the original's old passphrase can fall back to it.
     """
     if not repository.exists():
         return False
     changed = False
     for file in repository.files:
-        wanted = {file + _COPY: passphrases.other or passphrases.current, file: passphrases.current}
-        found = {name: repository.get(name, passphrase) for name, passphrase in wanted.items()}
-        text = found[file] or said(repository, file, passphrases)
-        for name, passphrase in wanted.items():
-            if found[name] != text:
+        desired = {file + _COPY: passphrases.other or passphrases.current, file: passphrases.current}
+        contents = {name: repository.get(name, passphrase) for name, passphrase in desired.items()}
+        text = contents[file] or said(repository, file, passphrases)
+        for name, passphrase in desired.items():
+            if contents[name] != text:
                 changed = True
                 if not check:
                     repository.put(name, text, passphrase)
@@ -110,40 +110,40 @@ def ensure(repository: Repository, passphrases: Passphrases, *, check: bool) -> 
 
 
 def said(repository: Repository, file: str, passphrases: Passphrases) -> str:
-    """What a file says that one of the passphrases opens; its copy where none does. Raises Failed."""
+    """Decrypt a file with any known passphrase, falling back to its `.copy`. Raises Failed."""
     for name in (file, file + _COPY):
         for passphrase in passphrases.known:
             text = repository.get(name, passphrase)
             if text is not None:
                 return text
-    raise Failed(f"store {repository.store}: {file}: no passphrase of the secret opens it; nothing was changed")
+    raise Failed(f"store {repository.store}: {file}: no passphrase of the secret decrypts it; nothing was changed")
 
 
 def closed(repository: Repository, passphrases: Passphrases) -> Iterator[str]:
-    """What does not open the repository and should. Raises Failed."""
+    """Yield a problem for each required passphrase that fails to decrypt a file. Raises Failed."""
     for file in repository.files if repository.exists() else ():
         for passphrase in (passphrases.current, passphrases.other):
             if passphrase and all(repository.get(name, passphrase) is None for name in (file, file + _COPY)):
-                yield f"store {repository.store}: {file}: a passphrase that should open it does not"
+                yield f"store {repository.store}: {file}: a required passphrase does not decrypt it"
 
 
 def still_open(repository: Repository, passphrases: Passphrases) -> Iterator[str]:
-    """What the retired passphrase opens. Raises Failed."""
+    """Yield a problem for each file that the retired passphrase still decrypts. Raises Failed."""
     for file in repository.files if passphrases.retired else ():
         if any(repository.get(name, passphrases.retired) is not None for name in (file, file + _COPY)):
-            yield f"store {repository.store}: {file}: the old passphrase still opens it"
+            yield f"store {repository.store}: {file}: the old passphrase still decrypts it"
 
 
 def no_copy_is_made(seconds: float) -> AbstractContextManager[None]:
-    """Wait until this member makes no copy, and keep it from it. Raises Failed when it takes longer than that."""
+    """Wait for a running backup on this member and block new ones. Raises Failed after `seconds`."""
     busy = (
-        f"a copy is being made for more than {seconds:.0f} s; run again when it is done, or wait longer with "
+        f"a backup has been running for more than {seconds:.0f} s; rerun when it has finished, or wait longer with "
         "postgresql_rotation_drain"
     )
     return alone(LOCK, busy, seconds)
 
 
 def leads(socket: str, port: int) -> bool:
-    """Whether the server here leads: it is the one that makes copies. A server that is down does not."""
+    """Return whether the local server is the leader, which takes the backups; False if it is down."""
     argv = ["runuser", "-u", "postgres", "--", "psql", "-XAtq", "-h", socket, "-p", str(port), "-d", "postgres"]
     return run([*argv, "-c", "SELECT pg_is_in_recovery()"], check=False, timeout=30).out.strip() == "f"

@@ -1,10 +1,10 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The function with which a pooler looks up the password verifiers of its clients.
+"""The SQL function that the connection pooler uses to look up its clients' password verifiers.
 
-See auth_query in pgbouncer.org/config.html. It runs with its owner's rights, so the pooler's own role can read nothing
-else, and it gives nothing away of superusers, of roles that replicate, and of roles that can't log in.
+See auth_query in pgbouncer.org/config.html. The function is SECURITY DEFINER, so the pooler's role can read nothing
+else. It returns nothing for superusers, replication roles and roles that cannot log in.
 """
 
 from __future__ import annotations
@@ -18,35 +18,35 @@ DATABASE = "postgres"
 SCHEMA = "pgbouncer"
 SIGNATURE = f"{SCHEMA}.lookup(text)"
 
-# A role whose time is over has to be refused by the pooler too: it never asks the server about that.
+# The pooler must also reject expired roles, and it never checks expiry with the server.
 _BODY = """
   SELECT rolname::text, rolpassword FROM pg_catalog.pg_authid
   WHERE rolname = $1 AND rolcanlogin AND NOT rolsuper AND NOT rolreplication
     AND (rolvaliduntil IS NULL OR rolvaliduntil > pg_catalog.now())
 """
 
-#: Who may do what, and whether the function is ours as it is: one row (comment, may the user call it, may everybody).
+#: Reads the function's state as one row: its comment, whether the user can call it, and whether PUBLIC can.
 READING = f"""
 SELECT obj_description(p.oid, 'pg_proc'), has_function_privilege(%(user)s, p.oid, 'EXECUTE')
     AND has_schema_privilege(%(user)s, p.pronamespace, 'USAGE'),
     EXISTS (SELECT FROM aclexplode(coalesce(p.proacl, acldefault('f', p.proowner))) a WHERE a.grantee = 0)
 FROM pg_proc p WHERE p.oid = to_regprocedure('{SIGNATURE}')
-"""  # noqa: S608 - no outside text in it
+"""  # noqa: S608 - no external input
 
 
 def _stamp() -> str:
-    """Mark this text of the function, so that another one is noticed."""
+    """Return a checksum marker for the function body, to detect changes."""
     return f"holdfast {hashlib.sha256(_BODY.encode()).hexdigest()}"
 
 
 def plan(rows: Sequence[Sequence[object]], user: str) -> list[Statement]:
-    """Return the statements that bring the function to the server and let user, and nobody else, call it.
+    """Return the statements that create the function and allow only `user` to call it.
 
-    rows: what READING gave, nothing when there is no such function yet.
+    rows: the result of STATE_QUERY, empty if the function does not exist yet.
     """
     if [tuple(row) for row in rows] == [(_stamp(), True, False)]:
         return []
-    texts = [
+    statements = [
         f"CREATE SCHEMA IF NOT EXISTS {SCHEMA}",
         f"DROP FUNCTION IF EXISTS {SIGNATURE}",
         f"CREATE FUNCTION {SIGNATURE} RETURNS TABLE (username text, verifier text) "
@@ -56,4 +56,4 @@ def plan(rows: Sequence[Sequence[object]], user: str) -> list[Statement]:
         f"GRANT USAGE ON SCHEMA {SCHEMA} TO {ident(user)}",
         f"GRANT EXECUTE ON FUNCTION {SIGNATURE} TO {ident(user)}",
     ]
-    return [Statement(sql=text, shown=text, database=DATABASE) for text in texts]
+    return [Statement(sql=text, shown=text, database=DATABASE) for text in statements]

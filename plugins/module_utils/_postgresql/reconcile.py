@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Bringing a live PostgreSQL cluster to what is declared."""
+"""Reconciliation of a live PostgreSQL cluster with its declared state."""
 
 from __future__ import annotations
 
@@ -19,10 +19,10 @@ from ansible_collections.holdfast.platform.plugins.module_utils._postgresql.stat
 
 
 class Door:
-    """Sessions on the leader, with the first of the given passwords that it knows."""
+    """Opens sessions on the leader, using the first password that it accepts."""
 
     def __init__(self, params: Mapping[str, Any]) -> None:
-        """Keep how to connect; nothing is opened yet."""
+        """Store the connection parameters without connecting."""
         self.hosts = self.members = list(params["hosts"])
         self.silent: list[str] = []
         self.user, self.password = params["user"], params["password"]
@@ -40,23 +40,23 @@ class Door:
             self.arguments.update(sslmode="verify-full", sslrootcert=params["ca_path"])
 
     def connect(self, database: str | None) -> Any:
-        """Open a session in one database. A standby that lags may know another password than the leader."""
+        """Open a session in one database. A lagging standby may have a different password than the leader."""
         problems: list[str] = []
         for host in self.hosts:
             session, password = self._open(host, problems, dbname=database or "postgres", **self.arguments)
             if session:
-                # Stay with the leader that was found: a standby may not have a new database yet.
+                # Stick to this leader: a standby may not have a new database yet.
                 self.hosts, self.passwords = [host], [password]
                 return session
-        who = f"superuser {self.user} on the leader among {', '.join(self.hosts)}"
-        raise server.ServerError(f"no session as {who}: {'; '.join(dict.fromkeys(problems))}")
+        target = f"superuser {self.user} on the leader among {', '.join(self.hosts)}"
+        raise server.ServerError(f"cannot connect as {target}: {'; '.join(dict.fromkeys(problems))}")
 
     def _open(self, host: str, problems: list[str], **arguments: Any) -> tuple[Any, str | None]:
-        """Open a session with the first password that the host knows; none, and the reasons in problems, else."""
+        """Open a session with the first accepted password, or return None and append the errors to `problems`."""
         for password in self.passwords:
-            known = {} if password is None else {"password": password}
+            credentials = {} if password is None else {"password": password}
             try:
-                return driver.connect(host=host, **known, **arguments), password
+                return driver.connect(host=host, **credentials, **arguments), password
             except driver.Error as error:
                 problems.append(str(error).strip())
                 if "authentication failed" not in problems[-1]:
@@ -64,7 +64,7 @@ class Door:
         return None, None
 
     def everywhere(self) -> Iterator[tuple[str, Any]]:
-        """Open a session on each member, leader or not. Who does not answer is noted in silent."""
+        """Yield a session on each member, leader or replica. Unreachable members are recorded in `silent`."""
         for host in self.members:
             session, _password = self._open(
                 host, [], dbname="postgres", **{**self.arguments, "target_session_attrs": "any"}
@@ -76,7 +76,7 @@ class Door:
                 yield host, session
 
     def renew(self, check: bool) -> list[Statement]:
-        """Put the password in force when the server still knew another one; the statement that does it."""
+        """Set the current password if the server still has another one, and return the statement."""
         self.connect(None).close()
         if self.passwords == [self.password]:
             return []
@@ -89,7 +89,7 @@ class Door:
 
 
 def lookup(connect: server.Connect, user: str | None) -> list[Statement]:
-    """Return the statements for the pooler's function; none where no pooler is declared, or all is well."""
+    """Return the statements for the pooler's function; none if no pooler is declared or it is up to date."""
     if user is None:
         return []
     return pool.plan(server.rows(connect, pool.DATABASE, pool.READING, {"user": user}), user)
@@ -98,24 +98,26 @@ def lookup(connect: server.Connect, user: str | None) -> list[Statement]:
 def reconcile(
     connect: server.Connect, desired: Desired, pool_user: str | None, check: bool, members: server.Members = tuple
 ) -> list[Statement]:
-    """Bring the server to what is wanted and return the statements.
+    """Reconcile the server with the desired state and return the statements.
 
-    What an extension brings into a schema is only known once it is there, hence a second look after a change.
+    The objects that an extension adds to a schema are known only after it is created, so a change triggers a reread.
     """
     if check:
-        reading = server.read(connect, desired, members)
-        validate(reading, desired)
-        if pool_user and pool_user not in reading.roles:
-            return plan(reading, desired) + pool.plan([], pool_user)
-        return plan(reading, desired) + lookup(connect, pool_user)
-    done: list[Statement] = []
+        actual = server.read(connect, desired, members)
+        validate(actual, desired)
+        if pool_user and pool_user not in actual.roles:
+            return plan(actual, desired) + pool.plan([], pool_user)
+        return plan(actual, desired) + lookup(connect, pool_user)
+    executed: list[Statement] = []
     with server.only_one(connect, driver.Error):
-        for _look in range(4):
-            reading = server.read(connect, desired, members)
-            validate(reading, desired)
-            statements = plan(reading, desired) or lookup(connect, pool_user)
+        for _attempt in range(4):
+            actual = server.read(connect, desired, members)
+            validate(actual, desired)
+            statements = plan(actual, desired) or lookup(connect, pool_user)
             if not statements:
-                return done
+                return executed
             server.execute(connect, statements, driver.Error)
-            done += statements
-    raise server.ServerError(f"the server does not keep: {statements[0].shown}")
+            executed += statements
+    raise server.ServerError(
+        f"the server did not converge; this statement has no lasting effect: {statements[0].shown}"
+    )

@@ -1,10 +1,10 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A PostgreSQL server that recovers by itself, with nobody else let in: for a restore and for a drill.
+"""An isolated PostgreSQL server that performs recovery for a restore or a drill.
 
-It runs as a transient unit of systemd, listens on a socket of its own only, and knows no other member. pgBackRest's
-`restore` runs before it. psycopg2 comes in through the `connect` function that the module gives.
+It runs as a transient systemd unit after `pgbackrest restore`, listens only on a private socket, and connects to no
+other member. The Ansible module passes in a `connect` function, so this file does not import psycopg2.
 """
 
 from __future__ import annotations
@@ -31,8 +31,8 @@ OPTIONS: dict[str, dict[str, Any]] = {
     "parameters": {"type": "dict", "default": {}},
     "timeout": {"type": "int", "default": 14400},
 }
-#: Settings that a standby needs at least as large as the server that wrote the WAL had them (PostgreSQL, Hot Standby,
-#: Administrator's Overview), and what pg_controldata calls them.
+#: Settings that must be at least as high on a standby as on the server that wrote the WAL (PostgreSQL, Hot Standby,
+#: Administrator's Overview), with their pg_controldata labels.
 MINIMUMS = {
     "max_connections": "max_connections setting",
     "max_worker_processes": "max_worker_processes setting",
@@ -40,7 +40,7 @@ MINIMUMS = {
     "max_prepared_transactions": "max_prepared_xacts setting",
     "max_locks_per_transaction": "max_locks_per_xact setting",
 }
-#: What pgBackRest's restore writes into postgresql.auto.conf; it has no business there once recovery is over.
+#: Settings that `pgbackrest restore` writes to postgresql.auto.conf. They must be removed after recovery.
 RECOVERY_SETTINGS = (
     "restore_command",
     "archive_cleanup_command",
@@ -61,7 +61,7 @@ _NOT_REACHED = "recovery ended before configured recovery target was reached"
 
 @dataclass(frozen=True)
 class Place:
-    """Where a recovering server lives: directories of programs and data, its unit, pgBackRest's stanza."""
+    """A recovery server instance: its binary and data directories, systemd unit and pgBackRest stanza."""
 
     bin: str
     data: str
@@ -74,21 +74,21 @@ class Place:
 
     @property
     def sockets(self) -> str:
-        """The directory of the socket; root and postgres alone get into it."""
+        """The socket directory, accessible only to root and postgres."""
         return f"/run/{self.unit}"
 
     def pgbackrest(self, *arguments: str) -> list[str]:
-        """A call of pgBackRest as the user postgres."""
+        """Return a pgBackRest command line that runs as postgres."""
         config = [f"--config={self.config}"] if self.config else []
         quiet = ["--log-level-console=off", "--log-level-stderr=warn"]
         return ["runuser", "-u", "postgres", "--", "pgbackrest", *config, *quiet, f"--stanza={self.stanza}", *arguments]
 
     @property
     def restore_command(self) -> str:
-        """How PostgreSQL gets WAL: from whichever repository has it.
+        """The restore_command, which fetches WAL from any repository that has it.
 
-        The one that pgBackRest writes asks only the repository of the backup, and that one may have been down for a
-        while. Every call that asks a dead one waits for it, so a call fetches many segments ahead.
+        The command that pgBackRest writes uses only the backup's repository, which may have missed WAL during an
+        outage. Each call waits for any unreachable repository, so it prefetches many segments.
         """
         argv = [*self.pgbackrest(f"--pg1-path={self.data}", "--archive-get-queue-max=512MiB", "archive-get")[4:]]
         return shlex.join(argv) + ' %f "%p"'
@@ -96,7 +96,7 @@ class Place:
 
 @dataclass(frozen=True)
 class Reached:
-    """Where recovery stands: time of the last commit (UTC, ISO; empty when there was none), LSN, timeline."""
+    """The recovery position: last commit time (ISO format in UTC, empty if there was none), LSN and timeline."""
 
     time: str
     lsn: str
@@ -105,24 +105,24 @@ class Reached:
 
 
 def parse_controldata(text: str) -> dict[str, str]:
-    """What pg_controldata prints, by its keys."""
+    """Parse pg_controldata output into a dictionary."""
     pairs = (line.partition(":") for line in text.splitlines())
     return {key.strip(): value.strip() for key, colon, value in pairs if colon}
 
 
 def controldata(place: Place) -> dict[str, str]:
-    """The control file of a data directory; empty when there is none."""
-    done = run([f"{place.bin}/pg_controldata", "-D", place.data], check=False)
-    return parse_controldata(done.out) if done.status == 0 else {}
+    """Return the control file data of the data directory; empty if there is no control file."""
+    result = run([f"{place.bin}/pg_controldata", "-D", place.data], check=False)
+    return parse_controldata(result.out) if result.status == 0 else {}
 
 
 def settings(place: Place, control: Mapping[str, str], today: Mapping[str, Any], hba: str) -> dict[str, str]:
-    """The settings of the command line, which win over every file of the backup.
+    """Return the command-line settings, which override all configuration files in the backup.
 
-    Nobody gets in over the network, no other server is followed or waited for, and what a standby needs at least is as
-    large as in the backup and today.
+    They disable network access, streaming and synchronous replication. Each standby minimum is set to the higher of
+    its values in the backup and in the current parameters (`today`).
     """
-    wanted = {
+    overrides = {
         "listen_addresses": "",
         "port": str(place.port),
         "unix_socket_directories": place.sockets,
@@ -135,7 +135,7 @@ def settings(place: Place, control: Mapping[str, str], today: Mapping[str, Any],
         "log_destination": "stderr",
         "lc_messages": "C",
         "hot_standby": "on",
-        # Long enough to be seen at the end of the WAL, however slow the machine is.
+        # Long enough to observe the wait at the end of the WAL, even on a slow machine.
         "wal_retrieve_retry_interval": "60s",
         "primary_conninfo": "",
         "primary_slot_name": "",
@@ -145,95 +145,98 @@ def settings(place: Place, control: Mapping[str, str], today: Mapping[str, Any],
         "archive_mode": "on" if place.archive else "off",
     }
     if not place.archive:
-        wanted["archive_command"] = "/bin/false"
+        overrides["archive_command"] = "/bin/false"
     elif today.get("archive_command"):
-        wanted["archive_command"] = str(today["archive_command"])
+        overrides["archive_command"] = str(today["archive_command"])
     for name, key in MINIMUMS.items():
         values = [int(value) for value in (control.get(key), today.get(name)) if value is not None]
         if values:
-            wanted[name] = str(max(values))
-    return wanted
+            overrides[name] = str(max(values))
+    return overrides
 
 
 def judge(words: str, target: choice.Target) -> str:
-    """Why recovery ended without reaching its target, out of the server's last words."""
+    """Explain from the server's last log lines why recovery ended before its target."""
     if _NOT_REACHED in words:
         if target.kind == "time":
             return (
-                f"the WAL of the repositories ends before {target}: a segment is missing there, or nothing was "
-                "committed after that time; restore the newest state if that is it"
+                f"the archived WAL ends before {target}: either a segment is missing, or nothing was "
+                "committed after that time; in the latter case, restore the latest state"
             )
-        return f"{target} is nowhere in the WAL after this backup; name an older backup (set) if it was before it"
+        return f"{target} was not found in the WAL after this backup; if it is earlier, select an older backup (set)"
     lines = [line for line in words.splitlines() if _LAST_WORDS.search(line)]
-    return "recovery broke off: " + ("; ".join(lines[-4:]) or words[-500:] or "the server said nothing")
+    return "recovery failed: " + ("; ".join(lines[-4:]) or words[-500:] or "the server logged nothing")
 
 
 def information(place: Place, target: choice.Target) -> choice.Stock:
-    """What the repositories hold, for a way to the target. Raises Failed when pgBackRest can't say."""
-    done = run(place.pgbackrest("--output=json", "info"), check=False, timeout=300)
-    if done.status:
-        raise Failed(f"pgbackrest info: {' '.join((done.err or done.out).split())[-800:]}")
-    stock = choice.parse_info(done.out, place.stanza)
-    systems = {one.system for one in stock.backups}
-    found = {system: lineage(place, target, stock.repositories, system) for system in systems}
-    return replace(stock, lineages={system: one for system, one in found.items() if one})
+    """Read the repository contents and the timeline histories for the target. Raises Failed if pgBackRest fails."""
+    result = run(place.pgbackrest("--output=json", "info"), check=False, timeout=300)
+    if result.status:
+        raise Failed(f"pgbackrest info: {' '.join((result.err or result.out).split())[-800:]}")
+    catalog = choice.parse_info(result.out, place.stanza)
+    systems = {one.system for one in catalog.backups}
+    histories = {system: lineage(place, target, catalog.repositories, system) for system in systems}
+    return replace(catalog, lineages={system: one for system, one in histories.items() if one})
 
 
 def lineage(
     place: Place, target: choice.Target, repositories: Iterable[choice.Repository], system: str
 ) -> choice.Lineage | None:
-    """Where the target's timeline, or the newest, comes from; None while there is but the first, which has no history.
+    """Return the history of the target or latest timeline; None if only timeline 1 exists, which has no history.
 
-    A repository that was down in a failover has not heard of it, so all of them are asked.
+    A repository that was down during a failover lacks the new history file, so all repositories are queried.
     """
-    held: dict[int, tuple[int, str]] = {}
+    history_files: dict[int, tuple[int, str]] = {}
     for one in repositories:
         for archive in () if one.problem else one.archives.get(system, ()):
             path = f"archive/{place.stanza}/{archive}"
-            listed = run(place.pgbackrest(f"--repo={one.key}", "repo-ls", path), check=False, timeout=120)
-            for name in listed.out.split():
+            listing = run(place.pgbackrest(f"--repo={one.key}", "repo-ls", path), check=False, timeout=120)
+            for name in listing.out.split():
                 if name.endswith(".history"):
-                    held[int(name[:8], 16)] = one.key, f"{path}/{name}"
-    timeline = target.timeline or max(held, default=1)
+                    history_files[int(name[:8], 16)] = one.key, f"{path}/{name}"
+    timeline = target.timeline or max(history_files, default=1)
     if timeline == 1:
         return choice.Lineage(1) if target.timeline else None
-    if timeline not in held:
+    if timeline not in history_files:
         return choice.Lineage(timeline)
-    repo, path = held[timeline]
+    repo, path = history_files[timeline]
     return choice.parse_history(timeline, run(place.pgbackrest(f"--repo={repo}", "repo-get", path), timeout=120).out)
 
 
 def fetch(place: Place, target: choice.Target, backup: choice.Backup, timeout: float) -> float:
-    """Restore the files of a backup; seconds it took. What is there already and is the same stays (--delta).
+    """Restore a backup's files and return the duration in seconds. Existing identical files are kept (--delta).
 
-    Raises Failed with pgBackRest's own reason.
+    Raises Failed with pgBackRest's error.
     """
     data = Path(place.data)
     make_directory(data, "postgres")
     with as_owner(data):
-        known = (data / "PG_VERSION").exists() or (data / "backup.manifest").exists()
-        for rest in () if known else data.iterdir():
-            remove(rest)
+        use_delta = (data / "PG_VERSION").exists() or (data / "backup.manifest").exists()
+        for leftover in () if use_delta else data.iterdir():
+            remove(leftover)
         (data / "postmaster.pid").unlink(missing_ok=True)
-    begin = time.monotonic()
+    started = time.monotonic()
     options = choice.arguments(target, backup)
-    argv = place.pgbackrest(f"--pg1-path={place.data}", *options, *(["--delta"] if known else []), "restore")
-    done = run(argv, check=False, timeout=timeout)
-    if done.status:
-        said = " ".join(line.strip() for line in (done.err + done.out).splitlines() if "ERROR" in line or "[" in line)
-        raise Failed(
-            f"pgbackrest can't restore {backup.label} from repository {backup.repo}: {(said or done.err)[-1200:]}"
+    argv = place.pgbackrest(f"--pg1-path={place.data}", *options, *(["--delta"] if use_delta else []), "restore")
+    result = run(argv, check=False, timeout=timeout)
+    if result.status:
+        errors = " ".join(
+            line.strip() for line in (result.err + result.out).splitlines() if "ERROR" in line or "[" in line
         )
-    return time.monotonic() - begin
+        raise Failed(
+            f"pgbackrest failed to restore {backup.label} from repository {backup.repo}: "
+            f"{(errors or result.err)[-1200:]}"
+        )
+    return time.monotonic() - started
 
 
 def active(unit: str) -> bool:
-    """Whether the unit's server runs."""
+    """Return whether the unit is active."""
     return run(["systemctl", "is-active", "--quiet", unit], check=False).status == 0
 
 
 def start(place: Place, today: Mapping[str, Any]) -> None:
-    """Start the server, unless it runs."""
+    """Start the server unless it is already running."""
     if active(place.unit):
         return
     access = Path("/var/lib/holdfast") / place.unit
@@ -244,8 +247,8 @@ def start(place: Place, today: Mapping[str, Any]) -> None:
     with as_owner(Path(place.data)):
         Path(place.data, "postmaster.pid").unlink(missing_ok=True)
     run(["systemctl", "reset-failed", place.unit], check=False)
-    wanted = settings(place, controldata(place), today, str(access))
-    options = [part for name, value in wanted.items() for part in ("-c", f"{name}={value}")]
+    overrides = settings(place, controldata(place), today, str(access))
+    options = [part for name, value in overrides.items() for part in ("-c", f"{name}={value}")]
     properties = ("User=postgres", f"RuntimeDirectory={place.unit}", "RuntimeDirectoryMode=0700", "KillSignal=SIGINT",
                   "KillMode=mixed", "TimeoutStopSec=300", "OOMScoreAdjust=-500")  # fmt: skip
     run(
@@ -264,19 +267,19 @@ def start(place: Place, today: Mapping[str, Any]) -> None:
 
 
 def stop(place: Place) -> None:
-    """Stop the server, if it runs."""
+    """Stop the server if it is running."""
     run(["systemctl", "stop", place.unit], check=False, timeout=400)
     run(["systemctl", "reset-failed", place.unit], check=False)
 
 
 def words(unit: str) -> str:
-    """What the server said since its last start."""
-    shown = run(["systemctl", "show", "-P", "InvocationID", unit], check=False).out.strip()
-    return last_words(unit, 60, shown)
+    """Return the server's last log lines since its latest start."""
+    invocation_id = run(["systemctl", "show", "-P", "InvocationID", unit], check=False).out.strip()
+    return last_words(unit, 60, invocation_id)
 
 
 def query(session: Any, sql: str, arguments: Sequence[Any] | None = None) -> Any:
-    """The first row of an answer."""
+    """Run a query and return its first row."""
     with session.cursor() as cursor:
         cursor.execute(sql, arguments)
         return cursor.fetchone() if cursor.description else None
@@ -295,9 +298,9 @@ _INSUFFICIENT = "insufficient parameter settings"
 
 
 def outgrown(control: Mapping[str, str], running: Mapping[str, str]) -> list[str]:
-    """Names of the settings that the WAL has raised above those that the server runs with.
+    """Return the settings that the WAL has raised above the running server's values.
 
-    control: what pg_controldata prints; it follows the WAL. Such a server pauses, or ends, before its target.
+    control: pg_controldata output, which tracks the WAL. Such a server pauses or exits before its target.
     """
     return [name for name, key in MINIMUMS.items() if int(control.get(key, 0)) > int(running.get(name, 0))]
 
@@ -311,18 +314,18 @@ def wait(
     timeout: float,
     today: Mapping[str, Any],
 ) -> Reached:
-    """Wait until recovery has come to its target, or, for the newest state, to the end of the WAL.
+    """Wait until recovery reaches its target or, for the latest state, the end of the WAL.
 
-    A server whose WAL raises a setting that a standby needs is started again with what it says; today: the parameters
-    to start with. The end of the WAL: the process that replays waits to ask again for what no source had (wait event
-    RecoveryRetrieveRetryInterval), twice at the same place. Raises Failed with the reason when the server ends, or
-    timeout (seconds) is over.
+    If the WAL raises a standby minimum, the server is restarted with the new value. today: the current parameters to
+    start with. The end of the WAL is detected when the startup process is seen twice at the same LSN, waiting to retry
+    its WAL sources (wait event RecoveryRetrieveRetryInterval). Raises Failed with the cause if the server exits or
+    `timeout` (seconds) expires.
     """
-    end, before = time.monotonic() + timeout, ""
+    deadline, previous_lsn = time.monotonic() + timeout, ""
     raised: list[dict[str, str]] = []
 
-    def again() -> bool:
-        """Start with what the control file says by now, unless that was done already."""
+    def restart_with_new_limits() -> bool:
+        """Restart with the current control file values, unless they were already tried."""
         control = {key: value for key, value in controldata(place).items() if key in MINIMUMS.values()}
         if control in raised:
             return False
@@ -331,65 +334,67 @@ def wait(
         start(place, today)
         return True
 
-    while time.monotonic() < end:
+    while time.monotonic() < deadline:
         try:
             session = connect()
             try:
-                recovering, pause, moment, lsn, event, checkpoint, running = query(session, _STANDING, [list(MINIMUMS)])
+                recovering, pause, last_commit, lsn, event, checkpoint, running = query(
+                    session, _STANDING, [list(MINIMUMS)]
+                )
             finally:
                 session.close()
         except error:
             if not active(place.unit):
-                if _INSUFFICIENT in words(place.unit) and again():
+                if _INSUFFICIENT in words(place.unit) and restart_with_new_limits():
                     continue
                 raise Failed(judge(words(place.unit), target)) from None
-            starved = _STARVED.search(words(place.unit))
-            if starved:
+            missing_wal = _STARVED.search(words(place.unit))
+            if missing_wal:
                 raise Failed(
-                    f"the backup can't be made consistent: the WAL at {starved[1]}, written while it was made, "
-                    "is missing in the repositories or can't be read"
+                    f"the backup cannot reach consistency: the WAL at {missing_wal[1]}, written during the backup, "
+                    "is missing from the repositories or unreadable"
                 ) from None
             time.sleep(0.3)
             continue
-        now = Reached(moment, lsn or "", checkpoint or 0, "recovered" if recovering else "promoted")
-        if recovering and pause == "paused" and outgrown(controldata(place), running) and again():
+        position = Reached(last_commit, lsn or "", checkpoint or 0, "recovered" if recovering else "promoted")
+        if recovering and pause == "paused" and outgrown(controldata(place), running) and restart_with_new_limits():
             continue
         if not recovering:
-            return now
+            return position
         idle = event == "RecoveryRetrieveRetryInterval"
-        if pause == "paused" or (target.kind == "newest" and idle and before == lsn):
-            return replace(now, timeline=replayed_timeline(place))
-        before = lsn if idle else ""
+        if pause == "paused" or (target.kind == "newest" and idle and previous_lsn == lsn):
+            return replace(position, timeline=replayed_timeline(place))
+        previous_lsn = lsn if idle else ""
         time.sleep(0.5)
     raise Failed(
-        f"recovery has not come to {target} within {timeout:.0f} s; it goes on in {place.unit}: run this again"
+        f"recovery did not reach {target} within {timeout:.0f} s; it continues in {place.unit}: rerun this command"
     )
 
 
 def replayed_timeline(place: Place) -> int:
-    """The timeline of the last record that was replayed; SQL tells that of the last restart point only."""
+    """Return the timeline of the last replayed record; SQL reports only that of the last restartpoint."""
     access = f"host={place.sockets} port={place.port} user=postgres dbname=postgres replication=database"
     return int(run([f"{place.bin}/psql", "-XAtq", "-d", access, "-c", "IDENTIFY_SYSTEM"]).out.split("|")[1])
 
 
 def complete(reached: Reached, repositories: Sequence[choice.Repository], backup: choice.Backup, timeline: int) -> str:
-    """Why the newest state is not the newest that any repository knows; empty when it is.
+    """Return an error if recovery ended before the latest WAL in any repository, or else an empty string.
 
-    A segment in the middle that is missing or damaged looks like the end of the WAL to PostgreSQL, and so does a newer
-    timeline that it can't get at. timeline: the one that was asked for, 0 for the newest.
+    PostgreSQL treats a missing or corrupt segment, or an inaccessible newer timeline, as the end of the WAL.
+    timeline: the requested timeline, 0 for the latest.
     """
-    newest = choice.newest_wal(repositories, backup.system, timeline)
-    here = choice.segment(reached.timeline, reached.lsn)
-    if newest and here < newest:
+    latest = choice.newest_wal(repositories, backup.system, timeline)
+    current = choice.segment(reached.timeline, reached.lsn)
+    if latest and current < latest:
         return (
-            f"recovery ended in WAL segment {here} at {reached.lsn}, and the repositories go on until {newest}: "
-            "the segment after it is missing there, or can't be read"
+            f"recovery ended in WAL segment {current} at {reached.lsn}, but the repositories have WAL up to {latest}: "
+            "the next segment is missing or unreadable"
         )
     return ""
 
 
 def promote(connect: Callable[[], Any]) -> None:
-    """End recovery: a new timeline begins, and the server takes writes."""
+    """End recovery and promote the server, which starts a new timeline and accepts writes."""
     session = connect()
     try:
         if query(session, "SELECT pg_is_in_recovery()")[0] and not query(session, "SELECT pg_promote(true, 300)")[0]:
@@ -402,12 +407,12 @@ def promote(connect: Callable[[], Any]) -> None:
 
 
 def directory_bytes(path: str) -> int:
-    """Bytes that the files below a directory take; 0 when there is none."""
+    """Return the disk usage of a directory in bytes; 0 if it does not exist."""
     total = 0
-    for place, _, files in os.walk(path):
+    for directory, _, files in os.walk(path):
         for name in files:
             try:
-                total += Path(place, name).lstat().st_blocks * 512
-            except OSError:  # a file of a server that runs
+                total += Path(directory, name).lstat().st_blocks * 512
+            except OSError:  # a running server removed the file
                 continue
     return total

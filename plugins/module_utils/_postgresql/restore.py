@@ -1,10 +1,10 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A restore of a Patroni cluster as an operation that can be cut off anywhere: its record, and the decisions.
+"""The operation record and the decisions for a resumable restore of a Patroni cluster.
 
-One member, the restorer, is restored while the others keep what they have. Only when it stands at the target are the
-others stopped, the cluster's key in etcd removed, and the restorer promoted. Until then there is a way back.
+One member is restored while the others keep their data. Only after it reaches the target are the others stopped, the
+cluster's keys removed from etcd, and the restored member promoted. Until then, the restore can be rolled back.
 """
 
 from __future__ import annotations
@@ -20,7 +20,7 @@ from ansible_collections.holdfast.platform.plugins.module_utils._host import dur
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
 from ansible_collections.holdfast.platform.plugins.module_utils._postgresql import pgbackrest_choice as choice
 
-#: The phases of an operation, in their order. From `committed` on there is no way back.
+#: The phases of an operation, in order. From `committed` onward, rollback is impossible.
 FETCH, RECOVER, REACHED, COMMITTED, PROMOTED, STARTING, LEADING = PHASES = (
     "fetch",
     "recover",
@@ -34,7 +34,7 @@ FETCH, RECOVER, REACHED, COMMITTED, PROMOTED, STARTING, LEADING = PHASES = (
 
 @dataclass(frozen=True)
 class Operation:
-    """The record of an operation, on the restorer. seconds holds what each part took so far."""
+    """The operation record, stored on the restored member. `seconds` holds the duration of each completed part."""
 
     host: str
     target: choice.Target
@@ -48,21 +48,21 @@ class Operation:
 
     @property
     def over(self) -> bool:
-        """Whether the way back is gone."""
+        """Whether the restore can no longer be rolled back."""
         return PHASES.index(self.phase) >= PHASES.index(COMMITTED)
 
     def after(self, phase: str, **seconds: float) -> Operation:
-        """The same operation, one phase on."""
+        """Return the operation advanced to `phase`."""
         return replace(self, phase=phase, seconds={**self.seconds, **{k: round(v, 1) for k, v in seconds.items()}})
 
 
 @dataclass(frozen=True)
 class Look:
-    """What one member finds on itself.
+    """The local state of one member.
 
-    data: `none`, `partial` (a restore was cut off), or `cluster`; system: its identifier; position: timeline and LSN
-    of the last checkpoint, for comparison; free and used: bytes. operation: the record that lies there. mounted:
-    whether the data directory is a mount point.
+    data: `none`, `partial` (an interrupted restore) or `cluster`. system: the system identifier. position: timeline
+    and LSN of the last checkpoint, for comparison. free, used: in bytes. operation: the record on this member.
+    mounted: whether the data directory is a mount point.
     """
 
     name: str
@@ -77,21 +77,21 @@ class Look:
 
 
 def dump(operation: Operation) -> dict[str, Any]:
-    """An operation as plain data."""
+    """Serialize an operation to a dictionary."""
     return asdict(operation)
 
 
 def load(data: Mapping[str, Any]) -> Operation:
-    """An operation out of plain data. Raises Failed when it is none."""
+    """Deserialize an operation. Raises Failed if the data is invalid."""
     try:
-        rest = {**data, "target": choice.Target(**data["target"]), "backup": choice.Backup(**data["backup"])}
-        return Operation(**rest)
+        fields = {**data, "target": choice.Target(**data["target"]), "backup": choice.Backup(**data["backup"])}
+        return Operation(**fields)
     except (KeyError, TypeError) as error:
-        raise Failed(f"the record of the restore can't be read: {error}") from error
+        raise Failed(f"cannot read the restore record: {error}") from error
 
 
 def read(path: Path) -> Operation | None:
-    """The record on this host, if there is one."""
+    """Return the operation record on this host, or None."""
     try:
         return load(json.loads(path.read_text(encoding="utf-8")))
     except FileNotFoundError:
@@ -101,66 +101,71 @@ def read(path: Path) -> Operation | None:
 
 
 def write(path: Path, operation: Operation) -> None:
-    """Keep the record, so that it survives a loss of power."""
+    """Write the record durably, so that it survives a power loss."""
     path.parent.mkdir(mode=0o700, parents=True, exist_ok=True)
     durable.write(path, json.dumps(dump(operation)))
 
 
 def look_from(data: Mapping[str, Any]) -> Look:
-    """A look out of plain data."""
+    """Deserialize a member state."""
     operation = data.get("operation")
     return Look(**{**data, "position": tuple(data["position"]), "operation": load(operation) if operation else None})
 
 
-def pending(looks: Iterable[Look]) -> Operation | None:
-    """The operation that was begun and not ended. Raises Failed when there is more than one."""
-    found = [look.operation for look in looks if look.operation]
-    if len(found) > 1:
-        raise Failed(f"more than one restore was begun, on {' and '.join(one.host for one in found)}; abandon first")
-    return found[0] if found else None
+def pending(states: Iterable[Look]) -> Operation | None:
+    """Return the unfinished operation, if any. Raises Failed if there is more than one."""
+    operations = [member.operation for member in states if member.operation]
+    if len(operations) > 1:
+        raise Failed(
+            f"more than one restore is in progress, on {' and '.join(one.host for one in operations)}; abort them first"
+        )
+    return operations[0] if operations else None
 
 
 def resume(operation: Operation, target: choice.Target) -> Operation:
-    """The operation that goes on. Raises Failed when something else is asked for now."""
+    """Return the operation to resume. Raises Failed if a different target is requested now."""
     if operation.target != target:
-        way = (
-            "it has been promoted: end it with the same target"
+        advice = (
+            "it is already promoted: complete it with the same target"
             if operation.over
-            else "end it with the same target, or give it up first (postgresql_restore_abandon=true)"
+            else "complete it with the same target, or abort it first (postgresql_restore_abandon=true)"
         )
         raise Failed(
-            f"a restore to {operation.target} was begun on {operation.host} ({operation.phase}), not to {target}; {way}"
+            f"a restore to {operation.target} is in progress on {operation.host} ({operation.phase}), "
+            f"but the requested target is {target}; {advice}"
         )
     return operation
 
 
-def place(looks: Sequence[Look], leader: str | None) -> tuple[str, bool]:
-    """The member to restore on, and whether its data has to be kept aside.
+def place(states: Sequence[Look], leader: str | None) -> tuple[str, bool]:
+    """Return the member to restore on, and whether its data must be moved aside.
 
-    The keeper is who has the newest data: the leader, or without one the member with the newest checkpoint. Its data
-    is the way back, so another member is taken, and its own data reused. Only a keeper that is alone is restored
-    itself, beside its old data.
+    The member with the latest data is preserved for rollback: the leader or, if there is none, the member with the
+    latest checkpoint. Another member is restored, reusing its existing files. Only in a single-member cluster is the
+    preserved member itself restored, next to its old data.
     """
-    owners = [look for look in looks if look.data == "cluster"]
-    keeper = leader or max(owners, key=lambda look: (look.position, look.name)).name if owners else leader
-    others = sorted(look.name for look in looks if look.name != keeper)
+    with_data = [member for member in states if member.data == "cluster"]
+    preserved = (
+        leader or max(with_data, key=lambda member: (member.position, member.name)).name if with_data else leader
+    )
+    others = sorted(member.name for member in states if member.name != preserved)
     if others:
         return others[0], False
-    return looks[0].name, bool(owners)
+    return states[0].name, bool(with_data)
 
 
-def room(look: Look, backup: choice.Backup, keep: bool) -> None:
-    """Raises Failed when the backup does not fit, or the old data can't be put aside for it."""
-    if keep and look.mounted:
+def room(member: Look, backup: choice.Backup, keep: bool) -> None:
+    """Raise Failed if the backup does not fit on the disk or the old data cannot be moved aside."""
+    if keep and member.mounted:
         raise Failed(
-            f"{look.name}: the data directory is a mount point, and can't be put aside: mount that disk at "
-            "/var/lib/postgresql, so that the data keep their path"
+            f"{member.name}: the data directory is a mount point and cannot be moved aside: mount that disk at "
+            "/var/lib/postgresql, so that the data keeps its path"
         )
-    need = int(backup.size * 1.05) - (0 if keep else look.used)
-    if need > look.free:
+    need = int(backup.size * 1.05) - (0 if keep else member.used)
+    if need > member.free:
         raise Failed(
-            f"{look.name}: the backup needs {need / 1e9:.1f} GB more in the data directory, "
-            f"and {look.free / 1e9:.1f} GB are free"
+            f"{member.name}: the backup needs {need / 1e9:.1f} GB more in the data directory, "
+            f"but only {member.free / 1e9:.1f} GB are free"
         )
 
 
@@ -173,28 +178,28 @@ def plan(
     *,
     label: str | None = None,
 ) -> Operation:
-    """The operation: the one that was begun, or a new one. Raises Failed with what stands against it."""
-    here = {look.name for look in looks}
-    absent = [name for name in wanted_members if name not in here]
+    """Return the operation in progress, or plan a new one. Raises Failed if a precondition is not met."""
+    reachable = {member.name for member in looks}
+    absent = [name for name in wanted_members if name not in reachable]
     if absent:
         raise Failed(
-            f"{', '.join(absent)} can't be reached: a member that comes back with its old data while the others are "
-            "stopped would lead again; start it, or remove it from the cluster (holdfast remove)"
+            f"{', '.join(absent)} can't be reached: a member that returns with its old data while the others are "
+            "stopped would become the leader; start it, or remove it from the cluster (holdfast remove)"
         )
-    begun = pending(looks)
-    if begun:
-        return resume(begun, target)
+    in_progress = pending(looks)
+    if in_progress:
+        return resume(in_progress, target)
     backup = choice.choose(target, stock, label)
     host, keep = place(looks, leader)
-    room(next(look for look in looks if look.name == host), backup, keep)
+    room(next(member for member in looks if member.name == host), backup, keep)
     return Operation(host, target, backup, keep, started=time.time(), newest_wal=newest(stock, backup))
 
 
-def newest(stock: choice.Stock, backup: choice.Backup) -> dict[str, str]:
-    """The newest WAL segment of the backup's cluster in each repository that can be read."""
-    return {str(one.key): one.newest_wal.get(backup.system, "") for one in stock.repositories if not one.problem}
+def newest(catalog: choice.Stock, backup: choice.Backup) -> dict[str, str]:
+    """Return the latest WAL segment of the backup's cluster in each readable repository."""
+    return {str(one.key): one.newest_wal.get(backup.system, "") for one in catalog.repositories if not one.problem}
 
 
-def foreign(look: Look, system: str) -> bool:
-    """Whether a member's data belongs to another cluster than the restored one, or is of no use: it has to go."""
-    return look.data == "partial" or (look.data == "cluster" and look.system != system)
+def foreign(member: Look, system: str) -> bool:
+    """Return whether a member's data must be removed because it is incomplete or from another cluster."""
+    return member.data == "partial" or (member.data == "cluster" and member.system != system)

@@ -1,10 +1,10 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""SCRAM-SHA-256 verifiers as PostgreSQL stores them, made and checked without the server.
+"""SCRAM-SHA-256 verifiers in PostgreSQL's storage format, computed and checked without the server.
 
-The verifier is made here so that a plain password never reaches the server's log or its statistics, and an
-existing one is checked with its own salt and iterations, so that a run with the same password changes nothing.
+Computing the verifier here keeps plaintext passwords out of the server's log and statistics. An existing verifier is
+checked with its own salt and iteration count, so a run with the same password changes nothing.
 
 Sources: RFC 5802 (SCRAM), RFC 7677 (SHA-256), RFC 5803 (the stored form), RFC 4013 (SASLprep);
 PostgreSQL `src/common/scram-common.c` and `src/common/saslprep.c`.
@@ -22,7 +22,7 @@ import stringprep
 import unicodedata
 from dataclasses import dataclass
 
-#: PostgreSQL's own figure (`SCRAM_SHA_256_DEFAULT_ITERATIONS`); RFC 7677 asks for at least this many.
+#: PostgreSQL's default (`SCRAM_SHA_256_DEFAULT_ITERATIONS`), and the minimum that RFC 7677 recommends.
 ITERATIONS = 4096
 #: Bytes of salt (`SCRAM_DEFAULT_SALT_LEN`).
 SALT_LENGTH = 16
@@ -45,7 +45,7 @@ _PROHIBITED = (
 
 @dataclass(frozen=True)
 class Verifier:
-    """What a server keeps of a password: it can check one, and nobody can log in with it."""
+    """The stored form of a password. It can verify a password but cannot be used to log in."""
 
     iterations: int
     salt: bytes
@@ -53,7 +53,7 @@ class Verifier:
     server_key: bytes
 
     def __str__(self) -> str:
-        """Return the form of `pg_authid.rolpassword`."""
+        """Return the verifier in the format of `pg_authid.rolpassword`."""
         salt, stored, server = (
             base64.b64encode(part).decode() for part in (self.salt, self.stored_key, self.server_key)
         )
@@ -61,9 +61,9 @@ class Verifier:
 
 
 def prepare(password: str) -> bytes:
-    """Return the bytes that are hashed: SASLprep (RFC 4013), or the password as it is where that forbids it.
+    """Return the bytes to hash: the SASLprep form (RFC 4013), or the raw password if SASLprep rejects it.
 
-    The second half is PostgreSQL's: a password that SASLprep refuses is used unchanged, by server and libpq alike.
+    The fallback is specific to PostgreSQL: both the server and libpq use such a password unchanged.
     """
     raw = password.encode()
     if password.isascii():
@@ -84,7 +84,7 @@ def prepare(password: str) -> bytes:
 
 
 def make(password: str, *, salt: bytes | None = None, iterations: int = ITERATIONS) -> Verifier:
-    """Make the verifier of a password, with a random salt unless one is given."""
+    """Compute the verifier of a password, with a random salt by default."""
     salt = secrets.token_bytes(SALT_LENGTH) if salt is None else salt
     salted = hashlib.pbkdf2_hmac("sha256", prepare(password), salt, iterations)
     client_key = hmac.new(salted, b"Client Key", hashlib.sha256).digest()
@@ -97,7 +97,7 @@ def make(password: str, *, salt: bytes | None = None, iterations: int = ITERATIO
 
 
 def parse(text: str) -> Verifier | None:
-    """Read a stored verifier; None when the text is anything else (an MD5 hash, say)."""
+    """Parse a stored verifier; return None for anything else, such as an MD5 hash."""
     match = _VERIFIER.fullmatch(text)
     if match is None:
         return None
@@ -111,9 +111,9 @@ def parse(text: str) -> Verifier | None:
 
 
 def matches(stored: str | None, wanted: str) -> bool:
-    """Tell whether `pg_authid.rolpassword` belongs to the wanted password.
+    """Return whether `pg_authid.rolpassword` matches the desired password.
 
-    `wanted` is a password, or a verifier, which matches only itself.
+    The desired value is a password, or a verifier, which matches only itself.
     """
     if stored is None:
         return False
@@ -122,5 +122,5 @@ def matches(stored: str | None, wanted: str) -> bool:
     verifier = parse(stored)
     if verifier is None:
         return False
-    again = make(wanted, salt=verifier.salt, iterations=verifier.iterations)
-    return hmac.compare_digest(str(again), str(verifier))
+    recomputed = make(wanted, salt=verifier.salt, iterations=verifier.iterations)
+    return hmac.compare_digest(str(recomputed), str(verifier))

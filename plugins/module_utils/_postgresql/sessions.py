@@ -1,11 +1,11 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Who is logged in to a member of PostgreSQL: at the server itself, and at the pooler in front of it.
+"""Client sessions on a PostgreSQL member, on both the server and the pooler in front of it.
 
-A pooler keeps connections to the server open that no client uses; only its clients count. Sources: the manual's page on
-pg_stat_activity, and "SHOW CLIENTS" in pgbouncer.org/usage.html, whose admin console lets the system user in that the
-pooler runs as, over the socket and under the name `pgbouncer`.
+The pooler keeps idle server connections open, so only its client connections count. Sources: pg_stat_activity in the
+PostgreSQL manual, and "SHOW CLIENTS" in pgbouncer.org/usage.html. The admin console admits the pooler's own system user
+over the socket, under the name `pgbouncer`.
 """
 
 from __future__ import annotations
@@ -22,13 +22,13 @@ from ansible_collections.holdfast.platform.plugins.module_utils._host.wait impor
 SOCKETS = "/var/run/postgresql"
 SYSTEM_USER = "postgres"
 
-#: Sessions, those over the socket with an empty address.
+#: Lists the sessions. Unix socket sessions have an empty address.
 ACTIVITY = "SELECT usename, host(client_addr) AS addr, application_name FROM pg_stat_activity"
 
 
 @dataclass(frozen=True, order=True)
 class Session:
-    """A client's connection. address: of the client; through: `server` or `pooler`."""
+    """A client connection. `address` is the client's address, and `through` is `server` or `pooler`."""
 
     user: str
     address: str
@@ -37,7 +37,7 @@ class Session:
 
 
 def parse_activity(text: str, *, local: bool = False) -> list[Session]:
-    """Sessions out of what psql printed for ACTIVITY, as CSV with a line of names."""
+    """Parse sessions from the psql output for ACTIVITY (CSV with a header)."""
     return [
         Session(row["usename"], row["addr"] or "here", row["application_name"], "server")
         for row in csv.DictReader(io.StringIO(text))
@@ -46,7 +46,7 @@ def parse_activity(text: str, *, local: bool = False) -> list[Session]:
 
 
 def parse_clients(text: str) -> list[Session]:
-    """Sessions out of what psql printed for SHOW CLIENTS, as CSV with a line of names; who looks is none of them."""
+    """Parse sessions from the psql output for SHOW CLIENTS (CSV with a header), excluding the admin session."""
     return [
         Session(row["user"], row["addr"], row.get("application_name") or "", "pooler")
         for row in csv.DictReader(io.StringIO(text))
@@ -55,8 +55,9 @@ def parse_clients(text: str) -> list[Session]:
 
 
 def read(pooler_port: int, *, local: bool = False) -> list[Session]:
-    """Ask the server and the pooler of this host; local: with the server's sessions over the socket, which are the
-    pooler's. Raises Failed.
+    """Query the local server and pooler for their sessions. Raises Failed.
+
+    local: include the server's Unix socket sessions, which belong to the pooler.
     """
     command = ["runuser", f"--user={SYSTEM_USER}", "--", "psql", "--no-psqlrc", "--csv", f"--host={SOCKETS}"]
     server = run([*command, "--dbname=postgres", f"--command={ACTIVITY}"], timeout=30)
@@ -69,36 +70,36 @@ def read(pooler_port: int, *, local: bool = False) -> list[Session]:
 
 def wait(
     users: Sequence[str],
-    look: Callable[[], list[Session]],
+    read_sessions: Callable[[], list[Session]],
     timeout: float,
     *,
     quiet: float = 0,
     pause: float = 1,
 ) -> list[Session]:
-    """Look until none of the users was logged in for `quiet` seconds, or timeout (seconds) is over; return who is.
+    """Poll until the users have had no session for `quiet` seconds or `timeout` expires; return the sessions left.
 
-    A client may have read the old credential and not have connected yet: that is what the quiet time is for.
+    The quiet period covers clients that have read the old credential but have not connected yet.
     """
-    left: list[Session] = []
+    remaining: list[Session] = []
     since: float | None = None
 
-    def trouble() -> str:
-        nonlocal left, since
-        left = sorted(session for session in look() if session.user in users)
+    def pending_reason() -> str:
+        nonlocal remaining, since
+        remaining = sorted(session for session in read_sessions() if session.user in users)
         now = REAL.now()
-        since = None if left else now if since is None else since
-        return "" if since is not None and now >= since + quiet else "somebody may come back"
+        since = None if remaining else now if since is None else since
+        return "" if since is not None and now >= since + quiet else "a client may still connect"
 
-    until(trouble, timeout, pause)
-    return left
+    until(pending_reason, timeout, pause)
+    return remaining
 
 
 def told(sessions: Sequence[Session]) -> str:
-    """The sessions in words: how many of which user, from where."""
+    """Describe the sessions: their number per user and source address."""
     counted = Counter(sessions)
     return ", ".join(
-        f"{session.user} {number} times from {session.address}"
+        f"{session.user} with {number} connection(s) from {session.address}"
         + (f" ({session.application})" if session.application else "")
-        + f" at the {session.through}"
+        + f" to the {session.through}"
         for session, number in sorted(counted.items())
     )

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""SQL statements as data, and how names and texts are written in them."""
+"""SQL statements as data, and quoting of identifiers and literals."""
 
 from __future__ import annotations
 
@@ -13,7 +13,10 @@ from ansible_collections.holdfast.platform.plugins.module_utils._postgresql.mode
 
 @dataclass(frozen=True)
 class Statement:
-    """One SQL statement. database None: cluster-wide. shown: for people, without secrets. alone: no transaction."""
+    """An SQL statement.
+
+    database: None if cluster-wide. shown: the redacted form for display. alone: run outside a transaction.
+    """
 
     sql: str
     shown: str
@@ -22,23 +25,23 @@ class Statement:
 
 
 def ident(name: str) -> str:
-    """Quote a name."""
+    """Quote an identifier."""
     return '"' + name.replace('"', '""') + '"'
 
 
 def literal(text: str) -> str:
-    """Quote a text, whatever `standard_conforming_strings` is (as libpq's PQescapeLiteral does)."""
+    """Quote a string literal regardless of `standard_conforming_strings`, like libpq's PQescapeLiteral."""
     quoted = "'" + text.replace("'", "''").replace("\\", "\\\\") + "'"
     return f" E{quoted}" if "\\" in text else quoted
 
 
 def grantee(role: str) -> str:
-    """Quote who gets or loses a privilege."""
+    """Quote a grantee."""
     return "PUBLIC" if role == PUBLIC else ident(role)
 
 
 def listed(privileges: Iterable[str]) -> str:
-    """Write privileges in a stable order."""
+    """Format privileges in a stable order."""
     return ", ".join(sorted(privileges))
 
 

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What clients see of a PostgreSQL cluster, on each way to it."""
+"""Client-side checks of a PostgreSQL cluster over each connection path."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ from typing import Any
 from ansible_collections.holdfast.platform.plugins.module_utils._postgresql import driver, patroni_rest
 from ansible_collections.holdfast.platform.plugins.module_utils._postgresql import health as rules
 
-#: Libraries that functions of a database are in, those of the server itself left out.
+#: The shared libraries that a database's functions use, excluding the server's built-in functions.
 LIBRARIES = """
 SELECT DISTINCT p.probin FROM pg_proc p JOIN pg_language l ON l.oid = p.prolang WHERE l.lanname = 'c' AND p.probin <> ''
 """
@@ -22,7 +22,7 @@ SELECT DISTINCT p.probin FROM pg_proc p JOIN pg_language l ON l.oid = p.prolang 
 def connect(
     given: Mapping[str, Any], path: Mapping[str, Any], sslmode: str = "verify-full", database: str | None = None
 ) -> Any:
-    """Open a connection of one path; as its own user, when it names one."""
+    """Open a connection over one path, as the path's own user if it has one."""
     login = path if "user" in path else given
     return driver.connect(
         host=path["host"],
@@ -37,17 +37,17 @@ def connect(
     )
 
 
-def look(given: Mapping[str, Any], path: Mapping[str, Any]) -> rules.Seen | str:
-    """What a client sees on one path; why not, when it sees nothing."""
+def look(params: Mapping[str, Any], path: Mapping[str, Any]) -> rules.Seen | str:
+    """Probe one path and return the result, or the error message if the connection fails."""
     try:
-        connection = connect(given, path)
+        connection = connect(params, path)
         connection.autocommit = True
         with connection.cursor() as cursor:
             cursor.execute("SELECT pg_is_in_recovery()")
             replica = bool(cursor.fetchone()[0])
             cursor.execute(
                 "SELECT name, current_setting(name), unit FROM pg_settings WHERE name = ANY(%s)",
-                [list(given["settings"])],
+                [list(params["settings"])],
             )
             settings = cursor.fetchall()
         connection.close()
@@ -58,38 +58,38 @@ def look(given: Mapping[str, Any], path: Mapping[str, Any]) -> rules.Seen | str:
     )
 
 
-def open_door(given: Mapping[str, Any], path: Mapping[str, Any]) -> list[str]:
-    """Whether the path lets a client in without TLS."""
+def open_door(params: Mapping[str, Any], path: Mapping[str, Any]) -> list[str]:
+    """Return a problem if the path accepts connections without TLS."""
     try:
-        connect(given, path, "disable").close()
+        connect(params, path, "disable").close()
     except driver.Error:
         return []
-    return [f"{path['name']} lets a client in without TLS"]
+    return [f"{path['name']} accepts connections without TLS"]
 
 
-def databases(given: Mapping[str, Any]) -> list[str]:
-    """What is wrong with the databases on the host's own server: each has to open, and its libraries to load."""
-    here, problems = "this host's server", []
+def databases(params: Mapping[str, Any]) -> list[str]:
+    """Check that each database on the local server accepts connections and can load its libraries."""
+    location, problems = "this host's server", []
     try:
         with (
-            contextlib.closing(connect(given, given["server"], database="postgres")) as session,
+            contextlib.closing(connect(params, params["server"], database="postgres")) as session,
             session.cursor() as cursor,
         ):
             cursor.execute("SELECT datname FROM pg_database WHERE datallowconn ORDER BY 1")
             names = [name for (name,) in cursor]
     except driver.Error as error:
-        return [f"{here}: {words(error)}"]
+        return [f"{location}: {words(error)}"]
     for name in names:
         try:
-            with contextlib.closing(connect(given, given["server"], database=name)) as session:
-                problems += [f"database {name} on {here}: {problem}" for problem in libraries(session)]
+            with contextlib.closing(connect(params, params["server"], database=name)) as session:
+                problems += [f"database {name} on {location}: {problem}" for problem in libraries(session)]
         except driver.Error as error:
-            problems.append(f"database {name} can't be opened on {here}: {words(error)}")
+            problems.append(f"database {name} can't be opened on {location}: {words(error)}")
     return problems
 
 
 def libraries(session: Any) -> list[str]:
-    """Why libraries that the functions of a database are in can't be loaded."""
+    """Load the libraries that a database's functions use, and return the errors."""
     problems = []
     session.autocommit = True
     with session.cursor() as cursor:
@@ -103,26 +103,26 @@ def libraries(session: Any) -> list[str]:
 
 
 def words(error: Exception) -> str:
-    """What the server or the driver says, on one line."""
+    """Return a server or driver error as a single line."""
     return " ".join(str(error).split())
 
 
-def settled(given: Mapping[str, Any]) -> tuple[str | None, list[str]]:
-    """The leader and what is wrong with the cluster, once what is only on its way has had the time to arrive.
+def settled(params: Mapping[str, Any]) -> tuple[str | None, list[str]]:
+    """Return the leader and the cluster's problems, after allowing time for transient ones to clear.
 
-    Patroni makes changes, of who is synchronous say, one in a round of its loop.
+    Patroni applies one change per HA loop, such as a change of the synchronous standbys.
     """
-    wish = rules.Wish(given["members"], given["synchronous"])
-    client = patroni_rest.Client(given["patroni_urls"], ca_path=given["ca"])
-    end = time.monotonic() + given["patience"]
+    expected = rules.Wish(params["members"], params["synchronous"])
+    client = patroni_rest.Client(params["patroni_urls"], ca_path=params["ca"])
+    deadline = time.monotonic() + params["patience"]
     while True:
         try:
             _, cluster = client.first("/cluster")
         except patroni_rest.UnavailableError as error:
-            leader, problems = None, [f"no member's Patroni answers: {error}"]
+            leader, problems = None, [f"Patroni does not respond on any member: {error}"]
         else:
             leader = next((one["name"] for one in cluster["members"] if one["role"] in rules.LEADERS), None)
-            problems = rules.judge_cluster(wish, cluster)
-        if not problems or time.monotonic() > end:
+            problems = rules.judge_cluster(expected, cluster)
+        if not problems or time.monotonic() > deadline:
             return leader, problems
         time.sleep(1)

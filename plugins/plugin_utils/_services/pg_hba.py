@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Lines of pg_hba.conf from data. Source: PostgreSQL manual, chapter "Client Authentication"."""
+"""Rendering of pg_hba.conf lines from rules. Source: PostgreSQL manual, chapter "Client Authentication"."""
 
 from __future__ import annotations
 
@@ -15,27 +15,27 @@ from ansible_collections.holdfast.platform.plugins.plugin_utils._site import net
 from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems import UnfitError
 
 _KEYS = ("type", "database", "user", "sources", "method", "options")
-#: Method by type: nothing but a refusal goes over an unencrypted connection, and nobody is trusted.
+#: Allowed methods by connection type. Unencrypted connections can only be rejected, and `trust` is never allowed.
 _METHODS = {
     "local": ("peer", "scram-sha-256", "reject"),
     "hostssl": ("scram-sha-256", "cert", "reject"),
     "host": ("reject",),
     "hostnossl": ("reject",),
 }
-#: A word that needs no quotes; keywords such as `all` and `replication` must have none.
+#: A name that needs no quotes. Keywords such as `all` and `replication` must stay unquoted.
 _PLAIN = re.compile(r"\+?[a-z_][a-z0-9_$-]*")
 
 
 def lines(rules: Any) -> list[str]:
-    """Return aligned lines, one for each source of each rule, in order. Raises ValueError with the rule's place."""
+    """Return aligned lines, one per source of each rule, in order. Raises ValueError with the rule's index."""
     if not isinstance(rules, Sequence) or isinstance(rules, str):
-        raise ValueError(f"a list of rules is needed, not {rules!r}")  # noqa: TRY004 - one error for all
+        raise ValueError(f"expected a list of rules, not {rules!r}")  # noqa: TRY004 - one exception type for all errors
     rows = [row for index, rule in enumerate(rules) for row in _rows(f"rule {index}", rule)]
     return aligned(rows)
 
 
 def _rows(where: str, rule: Any) -> Iterator[tuple[str, str, str, str, str]]:
-    """Yield the cells type, database, user, address, method with options."""
+    """Yield the columns: type, database, user, address, and method with options."""
     if not isinstance(rule, Mapping) or set(rule) - set(_KEYS):
         raise ValueError(f"{where}: {rule!r} must be a mapping of {', '.join(_KEYS)}")
     kind, method = rule.get("type", "hostssl"), rule.get("method", "scram-sha-256")
@@ -45,7 +45,7 @@ def _rows(where: str, rule: Any) -> Iterator[tuple[str, str, str, str, str]]:
         raise ValueError(f"{where}: method {method!r} with type {kind} must be one of {', '.join(_METHODS[kind])}")
     sources = rule.get("sources", [])
     if isinstance(sources, str) or bool(sources) == (kind == "local"):
-        raise ValueError(f"{where}: sources must be a list, empty for type local and for no other")
+        raise ValueError(f"{where}: sources must be a list, empty for type local and non-empty for other types")
     options = "".join(f" {name}={_quote(where, str(value))}" for name, value in (rule.get("options") or {}).items())
     database, user = (_words(where, rule.get(key, "all")) for key in ("database", "user"))
     for source in sources or [""]:
@@ -54,11 +54,13 @@ def _rows(where: str, rule: Any) -> Iterator[tuple[str, str, str, str, str]]:
 
 
 def _networks(where: str, source: Any) -> list[str]:
-    """Return an address, a network or a range as networks with their length; empty stays empty."""
+    """Convert an address, network or range to CIDR networks; an empty source stays empty."""
     try:
         return [str(ipaddress.ip_network(one)) for one in networks.parse(source, where)] if source else [""]
     except UnfitError as error:
-        raise ValueError(f"{where}: source {source!r} is no address or network: {'; '.join(error.args[2:])}") from None
+        raise ValueError(
+            f"{where}: source {source!r} is not an address or network: {'; '.join(error.args[2:])}"
+        ) from None
 
 
 def _words(where: str, value: Any) -> str:
