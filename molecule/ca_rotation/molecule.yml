@@ -1,5 +1,5 @@
 ---
-# The site `full`: after a CA rotation, every service, log and metric still works.
+# On the `full` site, all services, logs and metrics still work after a CA rotation.
 scenario:
   name: ca_rotation
   test_sequence: [create, prepare, converge, side_effect, verify, destroy]

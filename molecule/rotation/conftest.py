@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Clients that write while credentials rotate, and a look at the credentials from outside of Holdfast's own code."""
+"""Clients that write during a rotation, and credential checks that are independent of Holdfast's own code."""
 
 from __future__ import annotations
 
@@ -21,9 +21,9 @@ from tests.rotations import WRITERS, Rotations
 
 MEMBERS = ("data-a1", "data-b1", "data-c1")
 FILE = "/etc/app/database.json"
-RATE = 50.0  # of each, in operations a second
+RATE = 50.0  # operations per second, per client
 APP = "postgresql/app_rw"
-#: What services use among themselves: the user of each secret, and whether it has two in turn.
+#: Internal service secrets: each one's user, and whether it alternates between two users.
 OWN = {
     "postgresql/superuser": ("postgres", False),
     "postgresql/replication": ("replicator", True),
@@ -33,7 +33,7 @@ OWN = {
     "postgresql/etcd": ("postgresql", True),
     "etcd/root": ("root", True),
 }
-#: What a client of this test takes from a file, and what it does without: it waits for a machine that is busy.
+#: Connection settings to omit: clients read credentials from a file, and use no timeouts as the machine may be busy.
 HASTY = ("user", "password", "connect_timeout", "tcp_user_timeout")
 PKI = "/etc/holdfast/pki/postgresql/postgresql"
 TLS = f"-CAfile /etc/holdfast/ca.crt -cert {PKI}.crt -cert_chain {PKI}.crt -key {PKI}.key"
@@ -43,34 +43,36 @@ Known = dict[str, tuple[str, str]]
 
 @dataclass
 class Rotation(Rotations):
-    """Rotations while clients of PostgreSQL write."""
+    """Rotations while PostgreSQL clients write."""
 
     @cached_property
     def service(self) -> PostgreSQL:
         return PostgreSQL(self.lab)
 
     def known(self, *secrets: str) -> Known:
-        """User and password of today."""
-        given = [
+        """Return the current user and password of each secret."""
+        entries = [
             {"secret": path, "user": OWN[path][0], "own": True, "login": {}} if path in OWN else {"secret": path}
             for path in secrets
         ]
-        found = self.lab.evaluated(f"lookup('holdfast.platform.credentials', {given})")
-        return {path: (str(one["user"]), str(one["password"])) for path, one in zip(secrets, found, strict=True)}
+        resolved = self.lab.evaluated(f"lookup('holdfast.platform.credentials', {entries})")
+        return {
+            path: (str(entry["user"]), str(entry["password"])) for path, entry in zip(secrets, resolved, strict=True)
+        }
 
     def gets_in(self, host: str, secret: str, user: str, password: str) -> bool:
-        """Whether a service takes the credential from a host: asked with the service's own client."""
+        """Return whether a service accepts the credential from a host, using the service's own client."""
         if secret.endswith("/etcd") or secret.startswith("etcd/"):
             files = "--cacert={0}/ca.crt --cert={0}/etcd.crt --key={0}/etcd.key".format("/etc/holdfast/pki/etcd")
             command = f"ETCDCTL_USER=$(cat) etcdctl {files} --endpoints=https://{host}:2379 get /holdfast/postgresql/x"
-            said = self.lab.run(host, f"{command} 2>&1; echo status $?", f"{user}:{password}")
-            return self.judged(said, "status 0", "authentication failed")
+            output = self.lab.run(host, f"{command} 2>&1; echo status $?", f"{user}:{password}")
+            return self.judged(output, "status 0", "authentication failed")
         if secret == "postgresql/patroni":
             login = base64.b64encode(f"{user}:{password}".encode()).decode()
             request = f"PATCH /config HTTP/1.0\r\nAuthorization: Basic {login}\r\nContent-Length: 2\r\n\r\n{{}}"
             command = f"(cat; sleep 1) | openssl s_client -quiet {TLS} -connect {host}:8008 2>/dev/null"
             return self.judged(self.lab.run(host, command, request, check=False), " 400 ", " 401 ")
-        # The leader by its pool, where what members have among themselves is not let in; else the member itself.
+        # Applications reach the leader through the pooler. It rejects internal users, so these connect to the member.
         port, database = ("5000", "app") if secret == APP else ("5432", "postgres")
         where = f"host=postgresql.lab.internal hostaddr={self.lab.address(host)}"
         target = f"{where} port={port} dbname={database} user={user} sslmode=require connect_timeout=10"
@@ -79,24 +81,24 @@ class Rotation(Rotations):
         return self.judged(self.lab.run(host, command, password, check=False), "1\n", *refusals)
 
     @staticmethod
-    def judged(said: str, yes: str, *no: str) -> bool:
-        if yes in said:
+    def judged(output: str, success: str, *failures: str) -> bool:
+        if success in output:
             return True
-        assert any(word in said for word in no), said
+        assert any(word in output for word in failures), output
         return False
 
     def judge(self, before: Known, after: Known) -> None:
-        """What was is refused, and what is gets in, from every member."""
+        """Assert from every member that the old credentials are rejected and the new ones are accepted."""
         for secret, old in before.items():
-            assert old[1] != after[secret][1], f"{secret} has its old value"
+            assert old[1] != after[secret][1], f"{secret} still has its old value"
             alternates = secret == APP or OWN[secret][1]
             assert (old[0] != after[secret][0]) is alternates, f"{secret}: {after[secret][0]}"
             for host in MEMBERS:
                 assert self.gets_in(host, secret, *after[secret]), f"{secret} on {host}"
-                assert not self.gets_in(host, secret, *old), f"the old value of {secret} gets in on {host}"
+                assert not self.gets_in(host, secret, *old), f"the old value of {secret} is accepted on {host}"
 
     def state(self) -> dict[str, Any]:
-        """All that a rotation could leave behind, but for values."""
+        """Return all state that a rotation could leave behind, except for the secret values."""
         roles = "SELECT rolname, rolcanlogin, rolreplication, rolsuper FROM pg_roles WHERE rolname !~ '^pg_' ORDER BY 1"
         etcd = "set -a; . /etc/holdfast/etcd/etcdctl.env; etcdctl user list; etcdctl role list"
         files = "stat -c '%n %a %U %G' /etc/patroni/config.yml /etc/pgbouncer/* /etc/holdfast/etcd/* | sort"
@@ -109,18 +111,18 @@ class Rotation(Rotations):
         }
 
     def clients(self, name: str) -> AbstractContextManager[list[Entry]]:
-        """Two hosts write all the while, with what their files say; afterwards not one operation has failed."""
+        """Write continuously from two hosts with their credential files, then assert that no operation failed."""
         clients = {}
         for host, lifetime in WRITERS.items():
-            given = self.service.prepare(host, name)["connection"]
-            connection = {key: value for key, value in given.items() if key not in HASTY}
+            settings = self.service.prepare(host, name)["connection"]
+            connection = {key: value for key, value in settings.items() if key not in HASTY}
             clients[host] = {"connection": connection, "credentials": FILE, "lifetime": lifetime}
         return unharmed(self.service, clients, name, RATE)
 
 
 @pytest.fixture(scope="session")
 def rotation(lab: RunningLab) -> Rotation:
-    """Rotations, with both hosts that write ready for it."""
+    """A rotation driver, with both writer hosts prepared."""
     rotation = Rotation(lab, {"secret": APP, "database": "app", "path": FILE})
     rotation.prepare()
     return rotation

@@ -1,5 +1,5 @@
 ---
-# New values for every credential while clients write: nothing fails, wherever the controller is killed.
+# Rotates every credential while clients write. No operation fails, no matter when the controller is killed.
 scenario:
   name: rotation
   test_sequence:

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Have the certificates of a service on a host: the controller's half, which decides and signs."""
+"""Controller side of the certificate module: decide which certificates to issue, and sign them."""
 
 from __future__ import annotations
 
@@ -34,7 +34,7 @@ class ActionModule(ActionBase):
     """Action `holdfast.platform.certificate`."""
 
     def run(self, tmp: str | None = None, task_vars: dict[str, Any] | None = None) -> dict[str, Any]:
-        """Ask the host what it has, sign what has to be issued, and install that."""
+        """Read the host's certificates, sign those that must be issued, and install them."""
         result: dict[str, Any] = super().run(tmp, task_vars)
         _, arguments = self.validate_argument_spec(ARGUMENTS)
         variables = task_vars or {}
@@ -45,7 +45,7 @@ class ActionModule(ActionBase):
             if authority is None and not self._task.check_mode:
                 raise AnsibleActionFail(
                     "the site has no CA yet; the task holdfast.platform.secrets, "
-                    "the first of playbooks/site.yml, makes it"
+                    "the first in playbooks/site.yml, creates it"
                 )
             if authority is not None:
                 pki.check_authority(authority, now)
@@ -58,20 +58,20 @@ class ActionModule(ActionBase):
                 "effects": _effects("effects", arguments["effects"]),
                 "trust_effects": _effects("trust_effects", arguments["trust_effects"]),
             }
-            seen = settled.ask(self, f"certificate_{arguments['service']}", {**call, "payload": payload}, variables)
-            trips = seen.pop("round_trips", 1)
-            if seen.get("failed"):
-                return {**result, **seen, "round_trips": trips}
-            reasons, chains = _decide(plan, seen["certificates"], authority, now)
-            paths = list(seen["paths"])
+            observed = settled.ask(self, f"certificate_{arguments['service']}", {**call, "payload": payload}, variables)
+            trips = observed.pop("round_trips", 1)
+            if observed.get("failed"):
+                return {**result, **observed, "round_trips": trips}
+            reasons, chains = _decide(plan, observed["certificates"], authority, now)
+            paths = list(observed["paths"])
             if reasons and not self._task.check_mode:
                 payload["chains"] = {name: chains[name] for name in reasons}
                 payload["deferred"] = [name for name, reason in reasons.items() if pki.is_renaming(reason)]
-                done = self._execute_module(module_args={**call, "payload": payload}, task_vars=task_vars)
+                installed = self._execute_module(module_args={**call, "payload": payload}, task_vars=task_vars)
                 trips += 1
-                if done.get("failed"):
-                    return {**result, **done, "round_trips": trips}
-                paths += done["paths"]
+                if installed.get("failed"):
+                    return {**result, **installed, "round_trips": trips}
+                paths += installed["paths"]
         except (SecretsError, pki.PkiError) as error:
             raise AnsibleActionFail(str(error)) from error
         result.update(
@@ -95,7 +95,7 @@ class ActionModule(ActionBase):
         return result
 
     def _plan(self, arguments: Mapping[str, Any], variables: Mapping[str, Any]) -> Plan:
-        """What the host should have, from the descriptor or the task and the host's own variables."""
+        """Return the desired certificates, based on the descriptor or the task, and on the host's variables."""
         declared = arguments["certificates"]
         if declared is None:
             declared = declared_certificates(arguments["service"])
@@ -109,32 +109,32 @@ class ActionModule(ActionBase):
 
 
 def _effects(option: str, effects: Mapping[str, Any]) -> Mapping[str, Any]:
-    """The effects, if each is one that a unit can have. Raises PkiError."""
+    """Validate and return the effects. Raises PkiError."""
     for unit, effect in effects.items():
         if effect not in ("reload", "restart"):
-            raise pki.PkiError(f"{option}.{unit}: is {effect!r}, it has to be reload or restart")
+            raise pki.PkiError(f"{option}.{unit}: is {effect!r}, but must be reload or restart")
     return effects
 
 
 def _decide(
     plan: Plan, seen: Mapping[str, Mapping[str, Any]], authority: pki.Authority | None, now: datetime
 ) -> tuple[dict[str, str], dict[str, str]]:
-    """Why each certificate has to be issued, and the chains that hosts will have: signed now, or kept.
+    """Return the reason to issue each certificate, and the host's resulting chains, newly signed or kept.
 
-    Without an authority or a request (check mode only) there is a reason and no chain.
+    Without a CA or a CSR (check mode only), a certificate has a reason but no chain.
     """
     reasons: dict[str, str] = {}
     chains: dict[str, str] = {}
-    for name, wanted in plan.wanted.items():
+    for name, desired in plan.wanted.items():
         request, chain = seen[name]["request"], seen[name]["chain"]
         if authority is None:
             reasons[name] = "the site has no CA yet"
         elif request is None:
             reasons[name] = "the host has no key yet"
-        elif reason := pki.needs_issue(chain, pki.request_public_key(request), authority, wanted, now):
+        elif reason := pki.needs_issue(chain, pki.request_public_key(request), authority, desired, now):
             reasons[name] = reason
-            pki.check_authority(authority, now, wanted.names)
-            chains[name] = pki.sign(request, authority, wanted, now)
+            pki.check_authority(authority, now, desired.names)
+            chains[name] = pki.sign(request, authority, desired, now)
         else:
             chains[name] = chain
     return reasons, chains

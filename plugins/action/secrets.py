@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Make the secrets of the site that are missing."""
+"""Generate the site's missing secrets."""
 
 from __future__ import annotations
 
@@ -40,18 +40,18 @@ ARGUMENTS = {
 class ActionModule(ActionBase):
     """Action `holdfast.platform.secrets`."""
 
-    BYPASS_HOST_LOOP = True  # once for a play
+    BYPASS_HOST_LOOP = True  # once per play
     _requires_connection = False
 
     def run(self, tmp: str | None = None, task_vars: dict[str, Any] | None = None) -> dict[str, Any]:
-        """Make what is missing and report the names."""
+        """Generate the missing secrets and report their names."""
         result: dict[str, Any] = super().run(tmp, task_vars)
         _, arguments = self.validate_argument_spec(ARGUMENTS)
         variables = task_vars or {}
         now = datetime.now(UTC)
         try:
             inputs.insist(variables)
-            extra = json.loads(json.dumps(arguments["extra"]))  # plain texts: the store's YAML knows no others
+            extra = json.loads(json.dumps(arguments["extra"]))  # the backend's YAML dumper needs plain strings
             declared = declared_policies(variables["groups"], extra)
             store = open_store(variables, self._templar, self._loader)
             self._insist(store, declared, variables, arguments["give_up"])
@@ -59,66 +59,69 @@ class ActionModule(ActionBase):
             created: list[str] = []
             changed = False
             for owner in sorted({*declared, site_ca.OWNER}):
-                made, written = _make(store, owner, declared.get(owner, {}), site, now, check=self._task.check_mode)
-                created += [f"{owner}/{name}" for name in made]
+                generated, written = _make(
+                    store, owner, declared.get(owner, {}), site, now, check=self._task.check_mode
+                )
+                created += [f"{owner}/{name}" for name in generated]
                 changed = changed or written
             authority = site_ca.authority_of(store.read(site_ca.OWNER))
         except (SecretsError, InvalidError) as error:
             raise AnsibleActionFail(str(error)) from error
         if authority and pki.certificate_due(authority.intermediate.certificate, now):
             result.setdefault("warnings", []).append(
-                "pki/intermediate_certificate: two thirds of its life are over; holdfast rotate pki/intermediate"
+                "pki/intermediate_certificate: two thirds of its lifetime have passed; "
+                "run holdfast rotate pki/intermediate"
             )
         result.update(changed=changed, created=created)
         if created:
             result["diff"] = {
                 "before": "",
                 "after": "".join(f"{path}\n" for path in created),
-                "after_header": "secrets made",
+                "after_header": "secrets created",
             }
         return result
 
     def _insist(
         self, store: Store, declared: Mapping[str, Any], variables: Mapping[str, Any], given_up: Collection[str]
     ) -> None:
-        """Begin the secrets of an owner only where no host has older ones. Raises SecretsError.
+        """Refuse to generate an owner's first secrets if a host already has older ones. Raises SecretsError.
 
-        Hosts are asked only when an owner has none at all, which is no ordinary run.
+        Hosts are queried only if an owner has no secrets at all, which does not happen in a routine run.
         """
         missing = _missing(store, declared)
         if not missing:
             return
         inventory, catalogue = Inventory(variables, self._templar), load(check=False)
-        # Everybody knows the CA, and what belongs to a service its members.
-        asked = ["site"] if site_ca.OWNER in missing else missing
-        hosts = dict.fromkeys(host for owner in asked for host in inventory.carriers(owner, catalogue))
-        memories = site_memory.ask(hosts, variables["hostvars"], self._task, self._play_context)
-        reasons = withheld(site_memory.losses(memories, missing, site_ca.OWNER), given_up)
-        if reasons and _missing(store, declared):  # another first run may have made them meanwhile
+        # Every host has the CA. Only a service's members have that service's secrets.
+        queried = ["site"] if site_ca.OWNER in missing else missing
+        hosts = dict.fromkeys(host for owner in queried for host in inventory.carriers(owner, catalogue))
+        host_states = site_memory.ask(hosts, variables["hostvars"], self._task, self._play_context)
+        reasons = withheld(site_memory.losses(host_states, missing, site_ca.OWNER), given_up)
+        if reasons and _missing(store, declared):  # a concurrent first run may have created them
             raise SecretsError("nothing was changed:\n" + "\n".join(reasons))
 
 
 def _missing(store: Store, declared: Iterable[str]) -> dict[str, str]:
-    """The owners that have no secrets at all, and where these should be."""
+    """Return the owners that have no secrets at all, each with the expected location."""
     return {owner: store.describe(owner) for owner in sorted({*declared, site_ca.OWNER}) if not store.read(owner)}
 
 
 def _make(
     store: Store, owner: str, declared: Mapping[str, Policy], site: str, now: datetime, *, check: bool
 ) -> tuple[list[str], bool]:
-    """Make an owner's missing secrets. Returns their names and whether anything was, or would be, written.
+    """Generate an owner's missing secrets. Returns their names and whether anything was, or would be, written.
 
-    Looks first and locks only when there is something to do: runs that change nothing never wait for each other.
+    This takes the lock only if there is something to write, so runs without changes never block each other.
     """
     trial = dict(store.read(owner))
     before = dict(trial)
-    made = _fill(trial, owner, declared, site, now)
+    generated = _fill(trial, owner, declared, site, now)
     if trial == before or check:
-        return made, trial != before
+        return generated, trial != before
 
     def change(held: MutableMapping[str, Secret]) -> tuple[list[str], bool]:
-        found = dict(held)
-        return _fill(held, owner, declared, site, now), dict(held) != found
+        original = dict(held)
+        return _fill(held, owner, declared, site, now), dict(held) != original
 
     return update(store, owner, change)
 
@@ -126,7 +129,7 @@ def _make(
 def _fill(
     held: MutableMapping[str, Secret], owner: str, declared: Mapping[str, Policy], site: str, now: datetime
 ) -> list[str]:
-    made = fill(held, declared, now)
+    generated = fill(held, declared, now)
     if owner == site_ca.OWNER:
-        made += site_ca.fill_authority(held, site, now)
-    return sorted(made)
+        generated += site_ca.fill_authority(held, site, now)
+    return sorted(generated)

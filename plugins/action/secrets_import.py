@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Take existing values into the site's secret store."""
+"""Import existing values into the site's secrets backend."""
 
 from __future__ import annotations
 
@@ -42,17 +42,17 @@ ARGUMENTS = {
 class ActionModule(ActionBase):
     """Action `holdfast.platform.secrets_import`."""
 
-    BYPASS_HOST_LOOP = True  # once for a play
+    BYPASS_HOST_LOOP = True  # once per play
     _requires_connection = False
 
     def run(self, tmp: str | None = None, task_vars: dict[str, Any] | None = None) -> dict[str, Any]:
-        """Read the file, find out what it changes, and change that."""
+        """Read and validate the file, then import its values."""
         result: dict[str, Any] = super().run(tmp, task_vars)
-        _, given = self.validate_argument_spec(ARGUMENTS)
+        _, arguments = self.validate_argument_spec(ARGUMENTS)
         variables = task_vars or {}
-        file = Path(given["file"])
+        file = Path(arguments["file"])
         try:
-            extra = json.loads(json.dumps(given["extra"]))  # plain texts
+            extra = json.loads(json.dumps(arguments["extra"]))  # convert to plain strings
             policies: dict[str, Policy | None] = {
                 f"{owner}/{name}": policy
                 for owner, declared in declared_policies(variables["groups"], extra).items()
@@ -61,14 +61,14 @@ class ActionModule(ActionBase):
             policies |= {f"{site_ca.OWNER}/{name}": None for name in (*site_ca.ROOT, *site_ca.INTERMEDIATE)}
             values = self._values(file, variables, policies)
             importing.check(values, policies, str(file))
-            made, replaced = self._take_in(values, policies, variables, replace=given["replace"])
+            created, replaced = self._take_in(values, policies, variables, replace=arguments["replace"])
         except SecretsError as error:
             raise AnsibleActionFail(str(error)) from error
         if file.stat().st_mode & 0o077:
-            result.setdefault("warnings", []).append(f"{file}: others can read it; remove it, or chmod 600")
-        changes = {"created": made, "replaced": replaced}
-        result.update(changed=bool(made or replaced), **changes)
-        result["unchanged"] = sorted(values.keys() - {*made, *replaced})
+            result.setdefault("warnings", []).append(f"{file}: is readable by other users; remove it, or chmod 600")
+        changes = {"created": created, "replaced": replaced}
+        result.update(changed=bool(created or replaced), **changes)
+        result["unchanged"] = sorted(values.keys() - {*created, *replaced})
         if result["changed"]:
             after = "".join(f"{path} {change}\n" for change, paths in changes.items() for path in paths)
             result["diff"] = {"before": "", "after": after, "after_header": "secrets imported"}
@@ -83,7 +83,7 @@ class ActionModule(ActionBase):
             try:
                 return bytes(library.library(file).decrypt(text)).decode()
             except (AnsibleError, UnicodeDecodeError):
-                raise SecretsError(f"{file}: none of the vault passwords opens it; nothing was changed") from None
+                raise SecretsError(f"{file}: none of the vault passwords decrypts it; nothing was changed") from None
 
         try:
             data = problems.bytes_of(file, str(file), limits.SECRETS_FILE_BYTES)
@@ -100,7 +100,7 @@ class ActionModule(ActionBase):
         *,
         replace: bool,
     ) -> tuple[list[str], list[str]]:
-        """Change the store, all owners or, when something is wrong, none. Returns what was made, and replaced."""
+        """Import the values of all owners, or of none if any is invalid. Returns the created and replaced paths."""
         store = open_store(variables, self._templar, self._loader)
         site = str(self._templar.template(variables.get("site_name")) or "holdfast")
         now = datetime.now(UTC)
@@ -109,18 +109,20 @@ class ActionModule(ActionBase):
             owner, name = split_path(path)
             owners.setdefault(owner, {})[name] = value
 
-        def changed(owner: str, held: MutableMapping[str, Secret]) -> tuple[list[str], list[str]]:
-            done = importing.take_in(held, owner, owners[owner], policies, now)
-            if done[1] and not replace:
+        def import_owner(owner: str, held: MutableMapping[str, Secret]) -> tuple[list[str], list[str]]:
+            outcome = importing.take_in(held, owner, owners[owner], policies, now)
+            if outcome[1] and not replace:
                 raise SecretsError(
-                    f"{', '.join(done[1])}: there already, with another value, which services use; nothing was "
-                    "changed. To replace it with the file's: secrets_import_replace=true"
+                    f"{', '.join(outcome[1])}: already set to a different value, which services are using; nothing was "
+                    "changed. To replace it with the value from the file, set secrets_import_replace=true"
                 )
             if owner == site_ca.OWNER:
-                site_ca.fill_authority(dict(held), site, now)  # does it fit together?
-            return done
+                site_ca.fill_authority(dict(held), site, now)  # verify that the CA's parts match
+            return outcome
 
-        done = {owner: changed(owner, dict(store.read(owner))) for owner in sorted(owners)}
-        if not self._task.check_mode:  # all of them can be
-            done = {owner: update(store, owner, partial(changed, owner)) for owner in done}
-        return [path for made, _ in done.values() for path in made], [path for _, new in done.values() for path in new]
+        outcome = {owner: import_owner(owner, dict(store.read(owner))) for owner in sorted(owners)}
+        if not self._task.check_mode:  # every owner passed validation
+            outcome = {owner: update(store, owner, partial(import_owner, owner)) for owner in outcome}
+        return [path for created, _ in outcome.values() for path in created], [
+            path for _, new in outcome.values() for path in new
+        ]

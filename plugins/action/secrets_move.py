@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Move the site's secrets to the other backend."""
+"""Migrate the site's secrets to the other backend."""
 
 from __future__ import annotations
 
@@ -26,37 +26,37 @@ ARGUMENTS = {
 class ActionModule(ActionBase):
     """Action `holdfast.platform.secrets_move`."""
 
-    BYPASS_HOST_LOOP = True  # once for a play
+    BYPASS_HOST_LOOP = True  # once per play
     _requires_connection = False
 
     def run(self, tmp: str | None = None, task_vars: dict[str, Any] | None = None) -> dict[str, Any]:
-        """Compare, copy, compare again."""
+        """Compare the backends, copy the secrets, and verify the result."""
         result: dict[str, Any] = super().run(tmp, task_vars)
-        _, given = self.validate_argument_spec(ARGUMENTS)
+        _, arguments = self.validate_argument_spec(ARGUMENTS)
         variables = task_vars or {}
-        (origin,) = (name for name in BACKENDS if name != given["to"])
+        (origin,) = (name for name in BACKENDS if name != arguments["to"])
         try:
             source, target = (
-                open_backend(name, variables, self._templar, self._loader) for name in (origin, given["to"])
+                open_backend(name, variables, self._templar, self._loader) for name in (origin, arguments["to"])
             )
-            here = moving.content(source)
+            source_secrets = moving.content(source)
             plan = moving.plan(
-                here, moving.content(target), datetime.now(UTC), controller.gone, replace=given["replace"]
+                source_secrets, moving.content(target), datetime.now(UTC), controller.gone, replace=arguments["replace"]
             )
             if not self._task.check_mode:
-                moving.carry(source, target, plan, remove=given["remove"])
+                moving.carry(source, target, plan, remove=arguments["remove"])
         except SecretsError as error:
             raise AnsibleActionFail(str(error)) from error
         result.update(
-            changed=bool(plan.copy or given["remove"]),
+            changed=bool(plan.copy or arguments["remove"]),
             moved=plan.copy,
-            equal=sorted(here.keys() - set(plan.copy)),
+            equal=sorted(source_secrets.keys() - set(plan.copy)),
             kept=plan.kept,
-            removed=sorted(here) if given["remove"] else [],
+            removed=sorted(source_secrets) if arguments["remove"] else [],
         )
         used = str(self._templar.template(variables.get("secrets_backend")) or "files")
-        if used != given["to"]:
+        if used != arguments["to"]:
             result["msg"] = (
-                f"Set secrets_backend: {given['to']}. Until then, runs go on using '{used}', and the two differ"
+                f"Set secrets_backend: {arguments['to']}. Until then, runs still use '{used}', and the backends diverge"
             )
         return result

@@ -1,23 +1,22 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Look up what programs of a host log in with."""
+"""Look up the credentials of a host's applications."""
 
 from __future__ import annotations
 
 DOCUMENTATION = r"""
 name: credentials
-short_description: User, password and servers for the programs of a host
+short_description: Get the user, password and servers for a host's applications
 version_added: 0.1.0
 author: [Holdfast founders (@holdfast)]
 description:
-  - Completes a list of credentials as M(holdfast.platform.credentials) takes it. Each entry names a secret of the
-    site; user, password and, for a service whose descriptor has the key C(login), its servers are filled in.
-  - The user of a secret that alternates is C(user) with C(_a) or C(_b), the one that belongs to the version. With
-    C(own), for users that services have among themselves, they are C(user) and C(user_b).
-  - An entry with a C(login) of its own keeps it.
-  - An API key gets the name of the host and the file that it is for. Its user's next and old passwords are tried
-    without it.
+  - Completes a list of credentials for M(holdfast.platform.credentials). Each entry names one of the site's secrets.
+    The lookup adds the user and password, and also the servers if the service's descriptor has the key C(login).
+  - For an alternating secret, the user is C(user) with the suffix C(_a) or C(_b), whichever belongs to the requested
+    version. With C(own), meant for users that services use internally, the two users are C(user) and C(user_b).
+  - An entry that already has a C(login) keeps it.
+  - An API key is named after its host and file. The user's next and old passwords are tested without the API key.
 options:
   _terms:
     description: The list of credentials.
@@ -26,25 +25,25 @@ options:
     required: true
   phase:
     description:
-      - Only the credentials whose rotation is at this phase, in the hands of this run.
+      - Return only the credentials that this run is rotating and that are at this phase.
     type: str
     choices: [added, verified, switched, drained, retired]
   version:
-    description: Which value. An entry whose secret does not have it is left out.
+    description: The version of the value. Entries whose secret lacks this version are omitted.
     type: str
     choices: [current, next, retired]
     default: current
 """
 
 EXAMPLES = r"""
-- name: Lay down what the programs of this host log in with
+- name: Write the application credential files
   holdfast.platform.credentials:
     credentials: "{{ lookup('holdfast.platform.credentials', credentials_files) }}"
 """
 
 RETURN = r"""
 _raw:
-  description: One item, which is the list.
+  description: A single item, the list of credentials.
   type: list
   elements: list
 """
@@ -71,11 +70,11 @@ class LookupModule(LookupBase):
     def run(
         self, terms: list[Any], variables: dict[str, Any] | None = None, **kwargs: Any
     ) -> list[list[dict[str, Any]]]:
-        """Return a list that holds the list."""
+        """Return the completed credentials, wrapped in a one-item list."""
         self.set_options(var_options=variables, direct=kwargs)
         variables = variables or {}
         phase, version = self.get_option("phase"), self.get_option("version")
-        found = []
+        credentials = []
         with reader(variables, self._templar, self._loader) as read:
             for number, entry in enumerate(terms[0] if len(terms) == 1 else terms):
                 path = _path(entry, f"credentials[{number}]")
@@ -85,15 +84,19 @@ class LookupModule(LookupBase):
                 user, own = str(entry.get("user") or split_path(path)[1]), truth(entry.get("own", False))
                 account = rotation.credential(user, secret, version, own=own)
                 if account:
-                    account_of = {"user": account.user, "password": account.password}
-                    kept = {key: value for key, value in entry.items() if key not in ("own", "api_key")} | account_of
+                    account_fields = {"user": account.user, "password": account.password}
+                    completed = {
+                        key: value for key, value in entry.items() if key not in ("own", "api_key")
+                    } | account_fields
                     if version == "current" and entry.get("api_key") is not None:
-                        kept["api_key"] = key_of(variables["inventory_hostname"], entry, secret)
-                    found.append(kept if "login" in kept else self._with_login(kept, path, variables))
-        return [found]
+                        completed["api_key"] = key_of(variables["inventory_hostname"], entry, secret)
+                    credentials.append(
+                        completed if "login" in completed else self._with_login(completed, path, variables)
+                    )
+        return [credentials]
 
     def _with_login(self, entry: dict[str, Any], path: str, variables: dict[str, Any]) -> dict[str, Any]:
-        """The entry with the servers that take the credential, when its owner says where clients log in."""
+        """Return the entry with the servers that accept the credential, if the owner's descriptor has a login."""
         owner, _ = split_path(path)
         catalogue = services_catalogue.load(check=False)
         service = catalogue.services.get(owner)
@@ -113,14 +116,14 @@ class LookupModule(LookupBase):
 
 def _path(entry: Any, where: str) -> str:
     if not isinstance(entry, Mapping) or not entry.get("secret"):
-        raise SecretsError(f"{where}.secret: has to name a secret, <owner>/<name>")
+        raise SecretsError(f"{where}.secret: must name a secret as <owner>/<name>")
     return str(entry["secret"])
 
 
 def key_of(host: str, entry: Mapping[str, Any], secret: Secret) -> dict[str, Any]:
-    """What is declared of the API key of an entry, with the key's name. Raises SecretsError."""
+    """Return an entry's API key declaration, with the key's name added. Raises SecretsError."""
     if secret.policy is not None and secret.policy.rotation == "replace":
         raise SecretsError(
-            f"{entry['secret']}: an API key changes with its user, so its secret has to have `rotation: alternate`"
+            f"{entry['secret']}: an API key is rotated with its user, so the secret must have `rotation: alternate`"
         )
     return {**entry["api_key"], "name": f"{host}:{entry.get('path', '')}"}

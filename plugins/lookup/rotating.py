@@ -7,22 +7,22 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 name: rotating
-short_description: The secrets that a service has to do with whose rotation is at a phase, in the hands of this run
+short_description: List a service's secrets that this run is rotating and that are at a given phase
 version_added: 0.1.0
 author: [Holdfast founders (@holdfast)]
 description:
-  - What the verb C(rotate) of a role works on, as C(owner/name), the service's own and those with which other services
-    log in to it (C(uses) of their descriptors). Values are never part of it.
+  - Lists the secrets that a role's C(rotate) entry point works on, as C(owner/name). These are the service's own
+    secrets and those that other services use to log in to it (C(uses) in their descriptors). Values are never returned.
 options:
   _terms:
-    description: The service, and the phase.
+    description: The service and the phase.
     type: list
     elements: str
     required: true
 """
 
 EXAMPLES = r"""
-- name: Show what this run rotates
+- name: Show the secrets that this run is rotating
   ansible.builtin.debug:
     msg: "{{ lookup('holdfast.platform.rotating', 'postgresql', 'added') }}"
 """
@@ -30,7 +30,7 @@ EXAMPLES = r"""
 RETURN = r"""
 _raw:
   description:
-    - One item, which is the list of the secrets' names.
+    - A single item, the list of secret names.
   type: list
   elements: list
 """
@@ -52,18 +52,18 @@ class LookupModule(LookupBase):
     """`lookup('holdfast.platform.rotating', owner, phase)`."""
 
     def run(self, terms: list[str], variables: dict[str, Any] | None = None, **kwargs: Any) -> list[list[str]]:
-        """Return a list that holds the list."""
+        """Return the secret names, wrapped in a one-item list."""
         self.set_options(var_options=variables, direct=kwargs)
         if len(terms) != 2 or terms[1] not in rotation.PHASES:
-            raise AnsibleError(f"rotating: give a service, and one of the phases {', '.join(rotation.PHASES)}")
+            raise AnsibleError(f"rotating: specify a service and one of the phases {', '.join(rotation.PHASES)}")
         service, phase = map(str, terms)
         try:
             store = open_store(variables or {}, self._templar, self._loader)
-            uses = [use for one in catalogue.load(check=False).services.values() for use in one.uses]
-            held = {f"{service}/{name}": secret for name, secret in store.read(service).items()}
+            uses = [use for consumer in catalogue.load(check=False).services.values() for use in consumer.uses]
+            stored = {f"{service}/{name}": secret for name, secret in store.read(service).items()}
             for use in uses:
                 if use.of == service and use.secret in (secrets := store.read(use.service)):
-                    held[f"{use.service}/{use.secret}"] = secrets[use.secret]
-            return [[path for path, secret in held.items() if rotation.at(secret, phase, controller.name())]]
+                    stored[f"{use.service}/{use.secret}"] = secrets[use.secret]
+            return [[path for path, secret in stored.items() if rotation.at(secret, phase, controller.name())]]
         except (SecretsError, InvalidError) as error:
             raise AnsibleError(str(error)) from error

@@ -1,20 +1,20 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Look up secrets of the site."""
+"""Look up the site's secrets."""
 
 from __future__ import annotations
 
 DOCUMENTATION = r"""
 name: secret
-short_description: Read a secret of the site
+short_description: Read one of the site's secrets
 version_added: 0.1.0
 author: [Holdfast founders (@holdfast)]
 description:
-  - Reads the current value of a secret from the site's secret store.
-  - Secrets are made by P(holdfast.platform.secrets#module) at the start of a run, never by this lookup.
-  - In check mode a secret that is not there yet yields a random value of the declared shape. It is never written,
-    and is the same for the whole run, so that check mode completes on a site that has never been deployed.
+  - Reads the current value of a secret from the site's secrets backend.
+  - P(holdfast.platform.secrets#module) generates secrets at the start of a run. This lookup never does.
+  - In check mode, a secret that does not exist yet yields a random value in the declared format. The value is never
+    stored and stays the same for the whole run, so that check mode works on a site that has never been deployed.
 options:
   _terms:
     description: Secrets, each as C(owner/name).
@@ -23,18 +23,19 @@ options:
     required: true
   version:
     description:
-      - Which value to read. A version that a secret does not have is an error.
-      - V(others) are all but the current one, any number of them, none outside of a rotation. Use C(query) for it.
-      - V(accepted) are those that a service which knows several values takes, the current one first. Use C(query), too.
+      - The version to read. Requesting a version that the secret does not have is an error.
+      - V(others) returns all values except the current one, and none outside a rotation. Use it with C(query).
+      - V(accepted) returns the values that a service with several valid values must accept, the current one first. Use
+        it with C(query).
     type: str
     choices: [current, previous, next, others, accepted]
     default: current
 notes:
-  - The secrets are in Ansible Vault files, or, with V(secrets_backend=kv), on the server that V(secrets_kv) describes.
-  - The directory is the variable V(secrets_dir) (default C(secrets) in the inventory's directory).
-    The vault password is the one of the run, or the file or program that the variable
-    V(secrets_vault_password_file) names.
-  - Pass values only to module options that are marked C(no_log), or into files that only their user can read.
+  - Secrets are stored in Ansible Vault files or, with V(secrets_backend=kv), on the server set in V(secrets_kv).
+  - The variable V(secrets_dir) sets the directory (default C(secrets) in the inventory directory).
+    The vault password is the run's own, or comes from the file or script in the variable
+    V(secrets_vault_password_file).
+  - Pass values only to module options that are marked C(no_log), or to files that only their user can read.
 """
 
 EXAMPLES = r"""

@@ -1,34 +1,34 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Look up whom hosts trust."""
+"""Look up the root certificates that hosts trust."""
 
 from __future__ import annotations
 
 DOCUMENTATION = r"""
 name: trusted_roots
-short_description: The certificates of the roots that the site's hosts trust
+short_description: Get the root certificates that the site's hosts trust
 version_added: 0.1.0
 author: [Holdfast founders (@holdfast)]
 description:
-  - The root of the site's CA; while the CA is rotated, that of the new one beside it.
-  - In check mode, on a site that was never deployed, a text of no meaning that is never written.
+  - Returns the root certificate of the site CA. During a CA rotation, it returns both the old and the new root.
+  - In check mode, on a site that has never been deployed, it returns a placeholder that is never stored.
 options:
   _terms:
-    description: None is taken.
+    description: This lookup takes no terms.
     type: list
     elements: str
 """
 
 EXAMPLES = r"""
-- name: Show whom hosts trust
+- name: Show the trusted root certificates
   ansible.builtin.debug:
     msg: "{{ lookup('holdfast.platform.trusted_roots') }}"
 """
 
 RETURN = r"""
 _raw:
-  description: One item, PEM certificates one after the other.
+  description: A single item, the concatenated PEM certificates.
   type: list
   elements: str
 """
@@ -48,16 +48,16 @@ class LookupModule(LookupBase):
     """`lookup('holdfast.platform.trusted_roots')`."""
 
     def run(self, terms: list[str], variables: dict[str, Any] | None = None, **kwargs: Any) -> list[str]:
-        """Return the roots as one text."""
+        """Return the root certificates as one string."""
         self.set_options(var_options=variables, direct=kwargs)
         variables = variables or {}
         if terms:
-            raise AnsibleError("give no terms: the roots are those of the whole site")
+            raise AnsibleError("this lookup takes no terms: the roots apply to the whole site")
         check = bool(self._templar.template(variables.get("ansible_check_mode", False)))
         try:
             store = open_store(variables, self._templar, self._loader)
             authority = site_ca.authority_of(store.read(site_ca.OWNER))
-            alone = f"{site_ca.OWNER}/{site_ca.ROOT[0]}"
-            return [authority.bundle if authority else read_value(store, alone, check=check)]
+            root_path = f"{site_ca.OWNER}/{site_ca.ROOT[0]}"
+            return [authority.bundle if authority else read_value(store, root_path, check=check)]
         except (SecretsError, pki.PkiError) as error:
             raise AnsibleError(str(error)) from error

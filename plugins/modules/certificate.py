@@ -6,74 +6,74 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: certificate
-short_description: Have the certificates of a service on a host
+short_description: Issue and install a service's certificates on a host
 version_added: 0.1.0
 author: [Holdfast founders (@holdfast)]
 description:
-  - For every certificate that the service's descriptor declares, keeps C(<name>.key) (mode 0600, of the declared
+  - For every certificate in the service's descriptor, maintains C(<name>.key) (mode 0600, with the declared
     owner), C(<name>.crt) (leaf and intermediate) and C(ca.crt) (the site's trusted roots) in one directory.
-  - The key is made on the host and never leaves it. The controller signs the host's request with the site's
-    intermediate CA, which P(holdfast.platform.secrets#module) has made.
-  - A certificate is issued when it is missing or can't be read, was made for another key or by another CA,
-    lacks a name or has one too many, has another usage, lives longer than O(lifetime), is not valid yet or
-    any more, or when two thirds of its life are over.
-  - When the names of a valid certificate change and O(bundle) has been applied on the host before, the new certificate
-    is installed by the next successful apply of that bundle. So a refused configuration keeps its old certificate.
-  - One module call when there is nothing to issue, two otherwise, for any number of certificates.
+  - The key is generated on the host and never leaves it. The controller signs the host's CSR with the site's
+    intermediate CA, which P(holdfast.platform.secrets#module) creates.
+  - A certificate is issued if it is missing or unreadable, belongs to another key or CA, has missing or extra names,
+    has a different usage, is valid for longer than O(lifetime), is not yet valid or has expired, or has passed two
+    thirds of its lifetime.
+  - If the names of a valid certificate change and O(bundle) has been applied on the host before, the next successful
+    apply of that bundle installs the new certificate. A rejected configuration therefore keeps the old certificate.
+  - Takes one module call if there is nothing to issue and two otherwise, regardless of the number of certificates.
 attributes:
   check_mode:
-    description: Reports what would be issued, also on a host that has neither openssl nor the key's owner yet.
+    description: Reports which certificates would be issued, even if the host lacks openssl or the key's owner.
     support: full
   diff_mode:
-    description: Names each certificate with the reason why it is issued. Certificates and keys are not shown.
+    description: Lists each issued certificate with the reason. Certificates and keys are not shown.
     support: full
 options:
   service:
-    description: The service, as the catalogue names it.
+    description: The name of the service in the catalog.
     type: str
     required: true
   directory:
     description:
-      - Where the files are. The default is C(/etc/holdfast/pki/<service>).
-      - It is made when it is missing, owned by root and readable by all; one that exists keeps its mode.
+      - The directory for the files. The default is C(/etc/holdfast/pki/<service>).
+      - A missing directory is created, owned by root and world-readable. An existing one keeps its mode.
     type: path
   certificates:
     description:
-      - The certificates by name. The default is what the service's descriptor declares.
-      - Every certificate holds the host's full and short name, its address, C(localhost) and 127.0.0.1.
+      - The certificates by name. The default is the certificates in the service's descriptor.
+      - Every certificate includes the host's FQDN, short name and address, C(localhost) and 127.0.0.1.
     type: dict
   effects:
     description:
-      - What has to happen to units that hold the old files in memory, a unit and V(reload) or V(restart) each.
-      - When a certificate or C(ca.crt) changes, this waits with the effects of O(bundle), before anything is written.
-        The bundle's next result has them, and P(holdfast.platform.member#module) carries them out.
-        So the order of a role is certificate, bundle, member.
+      - Maps each unit that keeps the old files in memory to V(reload) or V(restart).
+      - When a certificate or C(ca.crt) changes, these effects are queued in O(bundle) before anything is written.
+        The bundle's next result includes them, and P(holdfast.platform.member#module) applies them.
+        A role must therefore run certificate, bundle and member in that order.
       - Check mode does not add them to the bundle's result.
     type: dict
     default: {}
   trust_effects:
     description:
-      - What has to happen besides O(effects) when the trusted roots in C(ca.crt) change. For units that read them only
-        once, such as etcd, or that have no certificate of their own.
+      - Effects to apply in addition to O(effects) when the trusted roots in C(ca.crt) change. Use this for units that
+        read the roots only at startup, such as etcd, or that have no certificate of their own.
     type: dict
     default: {}
   bundle:
-    description: The bundle with which O(effects) and O(trust_effects) wait. The default is the service's name.
+    description: The bundle that queues O(effects) and O(trust_effects). The default is the service name.
     type: str
   lifetime:
     description: How long a new certificate is valid, such as V(90d) or V(12h). It never outlives the intermediate CA.
     type: str
     default: 300d
   payload:
-    description: Private. What the controller's half of this module asks of the host's half.
+    description: Internal. The request that the action plugin sends to the host.
     type: dict
   mark:
-    description: Private. What this module keeps its answer under, so that the next run need not ask.
+    description: Internal. The key under which the module caches its result, so that the next run can skip the call.
     type: str
     default: ''
 notes:
-  - The host needs the C(openssl) program.
-  - Variables of the host that are used are C(site_domain) and C(address) (else C(ansible_host), when it is an address).
+  - Requires C(openssl) on the host.
+  - Uses the host variables C(site_domain) and C(address), falling back to C(ansible_host) if that is an IP address.
 seealso:
   - module: holdfast.platform.secrets
 """
@@ -83,7 +83,7 @@ EXAMPLES = r"""
   holdfast.platform.certificate:
     service: etcd
 
-- name: Issue the certificates, and have them read again when they change
+- name: Issue the certificates and reload the units when they change
   holdfast.platform.certificate:
     service: postgresql
     effects: {haproxy.service: reload, pgbouncer.service: reload}
@@ -102,16 +102,16 @@ certificates:
   returned: always
   contains:
     issued:
-      description: Whether it was issued by this task; in check mode, whether it would be.
+      description: Whether this task issued the certificate or, in check mode, would issue it.
       type: bool
     reason:
-      description: Why it was issued, or empty.
+      description: Why the certificate was issued, or empty.
       type: str
     not_after:
-      description: End of validity in UTC, ISO 8601; empty in check mode when there is none yet.
+      description: Expiry time in UTC, ISO 8601. Empty in check mode if there is no certificate yet.
       type: str
     serial:
-      description: Serial number in hexadecimal digits; empty in check mode when there is none yet.
+      description: Serial number in hexadecimal. Empty in check mode if there is no certificate yet.
       type: str
   sample: {etcd: {issued: true, reason: missing, not_after: "2027-02-19T09:00:00Z", serial: 5f1c}}
 paths:
@@ -120,7 +120,7 @@ paths:
   elements: str
   returned: always
 round_trips:
-  description: Module calls that were made on the host.
+  description: Number of module calls on the host.
   type: int
   returned: always
 """
@@ -148,7 +148,7 @@ def main() -> None:
         supports_check_mode=True,
     )
     if module.params["payload"] is None:
-        module.fail_json(msg="this module is called by its action plugin only")
+        module.fail_json(msg="this module can only be called by its action plugin")
     try:
         task = Task.of(module.params["directory"], module.params["payload"])
         result = converge(task, check=module.check_mode)

@@ -7,132 +7,132 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: credentials
-short_description: Lay down what the programs of a host log in with, and try it
+short_description: Write and test the credential files of a host's applications
 version_added: 0.1.0
 author:
   - Holdfast founders (@holdfast)
 description:
-  - One call carries all credentials of the host. Each gets a file that only its owner can read, replaced as a whole.
-  - The host needs nothing but Python to try them; the logins go to every server of the service.
+  - One call handles all of the host's credentials. Each gets a file that only its owner can read, replaced atomically.
+  - Testing requires only Python on the host. The module logs in to every server of the service.
 attributes:
   check_mode:
     support: full
-    description: Says which files would change.
+    description: Reports which files would change.
   diff_mode:
     support: none
     description: Credentials have no diff.
 options:
   state:
     description:
-      - V(present) writes the files, and reloads or restarts the units that read them, when they run.
-      - V(accepted) fails unless every server takes every credential, and every unit is there to be told of a new one.
-      - V(refused) fails unless every server refuses every credential.
+      - V(present) writes the files, and reloads or restarts the running units that read them.
+      - V(accepted) fails unless every server accepts every credential, and every unit to notify of a change exists.
+      - V(refused) fails unless every server rejects every credential.
     type: str
     choices: [present, accepted, refused]
     default: present
   credentials:
-    description: The list that the lookup P(holdfast.platform.credentials#lookup) gives.
+    description: The list returned by the lookup P(holdfast.platform.credentials#lookup).
     type: list
     elements: dict
     required: true
     suboptions:
       secret:
-        description: Its path in the site's secret store, C(owner/name).
+        description: The secret's path in the site's secrets backend, C(owner/name).
         type: str
         required: true
       path:
-        description: The file; needed with O(state=present).
+        description: The file to write. Required with O(state=present).
         type: path
       user:
-        description: Who logs in. One gives the name that the secret's owner knows; the lookup adds the suffix of today.
+        description: The user name, as declared in the service that owns the secret. The lookup adds the current suffix.
         type: str
         required: true
       password:
-        description: The lookup fills it in.
+        description: The password. Set by the lookup.
         type: str
         required: true
       owner:
-        description: The system user that the file belongs to.
+        description: The system user that owns the file.
         type: str
         default: root
       group:
-        description: The file's group; the owner's name when it is left out.
+        description: The file's group. Defaults to the owner's name.
         type: str
         default: ""
       content:
         description:
-          - The file's text, with C($user) and C($password). A JSON object of the two when it is left out.
-          - With O(credentials[].api_key) the names are C($id), C($api_key) and C($encoded), and the last one has to
-            be there.
+          - A template for the file, with C($user) and C($password). The default is a JSON object with both.
+          - With O(credentials[].api_key), the placeholders are C($id), C($api_key) and C($encoded). C($encoded) is
+            required.
         type: str
         default: ""
       unit:
-        description: What has to know of a change. None when the program reads the file for every connection.
+        description: The unit to notify of a change. Omit it if the application reads the file for every connection.
         type: str
         default: ""
       effect:
-        description: How the unit is told.
+        description: Whether to reload or restart the unit.
         type: str
         choices: [reload, restart]
         default: reload
       api_key:
         description:
-          - For Elasticsearch alone. The file has an API key instead of user and password. The user makes it, from this
-            host and for this file, and needs the cluster privilege C(manage_own_api_key) for that.
-          - A key that works stays. It is told what it may do in each run. Another one takes its place when two thirds
-            of its life are over, when its file is gone, or when its user is another one. What was replaced works on for
-            a day, or until its user may not log in any more.
+          - Elasticsearch only. The file contains an API key instead of the user and password. The user creates the key
+            from this host and for this file, which requires the cluster privilege C(manage_own_api_key).
+          - A working key is kept, and every run updates its privileges. It is replaced when two thirds of its lifetime
+            have passed, its file is missing, or its user changes. A replaced key stays valid for one day, or until its
+            user can no longer log in.
         type: dict
         suboptions:
           role_descriptors:
-            description: What the key may do, as Elasticsearch has it. Without it, all that its user may.
+            description: The key's privileges, in Elasticsearch's format. Defaults to all privileges of its user.
             type: dict
             default: {}
           expiration:
-            description: How long it lives, such as V(90d). Without it, as long as its user.
+            description: The key's lifetime, such as V(90d). By default, the key is valid as long as its user.
             type: str
             default: ""
           name:
-            description: The lookup fills it in.
+            description: The key's name. Set by the lookup.
             type: str
             default: ""
       login:
-        description: The service that takes it; the lookup fills it in.
+        description: The service that accepts the credential. Set by the lookup.
         type: dict
         suboptions:
           kind:
             description:
-              - The service, such as V(postgresql). V(etcd_token) is the key that signs what etcd gives to who has
-                logged in, V(patroni) the REST interface of PostgreSQL's members.
+              - The service, such as V(postgresql). V(etcd_token) is the key that signs etcd's authentication tokens.
+                V(patroni) is the REST API of the PostgreSQL members.
             type: str
             required: true
           name:
-            description: Name that the servers of PostgreSQL, RabbitMQ and Redis prove with their certificates.
+            description: The name to verify in the server certificates of PostgreSQL, RabbitMQ and Redis.
             type: str
             default: ""
           hosts:
-            description: Addresses of all servers; for etcd and Patroni their base URLs.
+            description: Addresses of all servers, or base URLs for etcd and Patroni.
             type: list
             elements: str
             required: true
           port:
-            description: Their port, for PostgreSQL, RabbitMQ and Redis.
+            description: The server port, for PostgreSQL, RabbitMQ and Redis.
             type: int
             default: 0
           ca:
-            description: File with the authorities that sign the servers' certificates.
+            description: The CA file that verifies the server certificates.
             type: path
             required: true
           certificate:
-            description: File of the certificate that etcd and Patroni want to see.
+            description: The client certificate file, which etcd and Patroni require.
             type: path
             default: ""
           key:
-            description: File of its key.
+            description: The key file of the client certificate.
             type: path
             default: ""
           database:
-            description: For PostgreSQL.
+            description: The database to connect to, for PostgreSQL.
             type: str
             default: ""
 seealso:
@@ -141,7 +141,7 @@ seealso:
 """
 
 EXAMPLES = r"""
-- name: Lay down what the programs of this host log in with
+- name: Write the application credential files
   holdfast.platform.credentials:
     credentials: "{{ lookup('holdfast.platform.credentials', credentials_files) }}"
   vars:
@@ -158,7 +158,7 @@ EXAMPLES = r"""
 
 RETURN = r"""
 paths:
-  description: Files that changed, or in check mode would.
+  description: Files that changed or, in check mode, would change.
   type: list
   elements: str
   returned: state is present
@@ -191,11 +191,11 @@ def main() -> None:
         if state == "present":
             changed, written = certificate_credentials.present(credentials, check=module.check_mode)
             module.exit_json(changed=changed, paths=[str(credential.path) for credential in written])
-        judge = certificate_credentials.accepted if state == "accepted" else certificate_credentials.refused
-        problems = [f"{one.secret}: {reason}" for one in credentials for reason in [judge(one)] if reason]
+        check_login = certificate_credentials.accepted if state == "accepted" else certificate_credentials.refused
+        problems = [f"{entry.secret}: {reason}" for entry in credentials for reason in [check_login(entry)] if reason]
         if state == "accepted":
             problems += [
-                f"{unit}: is not on this host, and can't be told of a new password"
+                f"{unit}: does not exist on this host, so it cannot be notified of a new password"
                 for unit in certificate_credentials.untold(credentials)
             ]
     except Failed as failure:

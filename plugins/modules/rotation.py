@@ -7,33 +7,33 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: rotation
-short_description: Keep the journal of the rotation of secrets
+short_description: Maintain the journal of secret rotations
 version_added: 0.1.0
 author:
   - Holdfast founders (@holdfast)
 description:
-  - What C(playbooks/rotate.yml) asks before and after each phase. The journal of a rotation is part of the secret's
-    entry in the site's secret store, so that intent, new value and phase are durable in one step.
-  - The phases are C(prepared), C(added), C(verified), C(switched), C(drained) and C(retired). A rotation that was
-    stopped anywhere goes on where it was when it is begun again.
-  - A second controller is refused, by the store while they share one, and by the hosts when they don't.
-  - All states but V(fenced) work on the controller, without a connection. Give them C(run_once).
+  - C(playbooks/rotate.yml) calls this before and after each phase. A rotation's journal is part of the secret's
+    entry in the site's secrets backend, so the intent, new value and phase are persisted in a single write.
+  - The phases are C(prepared), C(added), C(verified), C(switched), C(drained) and C(retired). An interrupted rotation
+    resumes where it stopped when it is started again.
+  - A second controller is refused by the backend if both share one, and by the hosts otherwise.
+  - All states except V(fenced) run on the controller without a connection. Use them with C(run_once).
 attributes:
   check_mode:
     support: full
-    description: Says what could be done, and refuses what could not; writes nothing.
+    description: Reports what would be done and fails if that is not possible. Writes nothing.
   diff_mode:
     support: none
     description: Values are never shown.
 options:
   state:
     description:
-      - V(begun) makes the new values of O(secrets), or of all that are due, and goes on with what is under way.
-      - V(entered) comes before the hosts are told of a phase, V(finished) after they all have carried it out.
-      - V(closed) forgets the old values of what is retired.
-      - V(aborted) turns rotations round. The phases that are left then take the new value back.
-      - V(fenced) lets a host know which controller rotates the secrets of O(owner); it fails when that is another one.
-      - V(listed) returns what is known of every secret.
+      - V(begun) generates new values for O(secrets), or for all secrets that are due, and resumes unfinished rotations.
+      - V(entered) runs before a phase is applied to the hosts, and V(finished) after all of them have completed it.
+      - V(closed) deletes the old values of retired secrets.
+      - V(aborted) reverses rotations. The remaining phases then roll back the new value.
+      - V(fenced) records on a host which controller rotates the secrets of O(owner). It fails if another one does.
+      - V(listed) returns the metadata of every secret.
     type: str
     choices: [begun, entered, finished, closed, aborted, fenced, listed]
     required: true
@@ -44,38 +44,38 @@ options:
     default: []
   lost:
     description:
-      - Instead of O(secrets), a host of the inventory that somebody may have broken into, for V(begun). All that it
-        knows is rotated, and the CA, since its certificate is good until then.
+      - For V(begun), instead of O(secrets). An inventory host that may be compromised. Rotates every secret that the
+        host had access to, and the CA, because the host's certificate stays valid until then.
     type: str
     default: ""
   due:
     description:
-      - Instead of O(secrets), all whose lifetime is over, and all whose rotation is under way.
-      - For V(entered), whether old certificates get their successors too.
+      - Instead of O(secrets), select all secrets whose lifetime has passed or whose rotation is in progress.
+      - For V(entered), whether to also renew certificates that are due.
     type: bool
     default: false
   phase:
-    description: For V(entered) and V(finished).
+    description: The phase, for V(entered) and V(finished).
     type: str
     choices: [prepared, added, verified, switched, drained, retired]
   owner:
-    description: For V(fenced).
+    description: The owner of the secrets, for V(fenced).
     type: str
   take_over:
-    description: A person says that the controller which is at work, if any, is dead.
+    description: Confirms that the controller running the rotation, if any, is dead, and breaks its lock.
     type: bool
     default: false
   controller:
-    description: Set by the action.
+    description: Set by the action plugin.
     type: str
   token:
-    description: Set by the action.
+    description: Set by the action plugin.
     type: int
   lease:
-    description: Set by the action.
+    description: Set by the action plugin.
     type: int
   gone:
-    description: Set by the action.
+    description: Set by the action plugin.
     type: list
     elements: str
     default: []
@@ -87,13 +87,13 @@ seealso:
 """
 
 EXAMPLES = r"""
-- name: Begin, or go on
+- name: Start or resume the rotation
   holdfast.platform.rotation:
     state: begun
     secrets: [postgresql/orders]
   run_once: true
 
-- name: Keep other controllers out
+- name: Lock out other controllers
   holdfast.platform.rotation:
     state: fenced
     owner: postgresql
@@ -101,55 +101,55 @@ EXAMPLES = r"""
 
 RETURN = r"""
 table:
-  description: What is known of every secret, as lines for people.
+  description: The metadata of every secret, as human-readable table rows.
   type: list
   elements: str
   returned: state is listed
 holder:
-  description: The controller that is at work instead.
+  description: The other controller that holds the lock.
   type: str
-  returned: state is fenced and it is refused
+  returned: state is fenced and the lock is refused
 services:
-  description: The services that the phase concerns, in alphabetical order.
+  description: The services affected by the phase, in alphabetical order.
   type: list
   elements: str
   returned: state is entered
 rotations:
   description:
-    - The secrets that the state was about; never a value. Times are ISO 8601 in UTC.
+    - The affected secrets, without their values. Times are ISO 8601 in UTC.
   type: list
   elements: dict
   returned: state is not fenced
   contains:
     secret:
-      description: Its path.
+      description: The secret's path.
       type: str
     created:
-      description: When the value in use was made.
+      description: When the current value was created.
       type: str
     kind:
-      description: Its policy's rotation.
+      description: The rotation strategy in the secret's policy.
       type: str
     due:
-      description: When its lifetime is over; empty when it has none.
+      description: When rotation is due. Empty if the secret has no lifetime.
       type: str
     id:
-      description: Of the rotation under way.
+      description: The ID of the rotation in progress.
       type: str
     phase:
-      description: The last phase that is complete.
+      description: The last completed phase.
       type: str
     next_phase:
-      description: The one that comes now.
+      description: The next phase.
       type: str
     began:
-      description: When the rotation began.
+      description: When the rotation started.
       type: str
     controller:
-      description: Who is at work on it.
+      description: The controller that is running the rotation.
       type: str
     back:
-      description: Whether it was aborted.
+      description: Whether the rotation was aborted.
       type: bool
 """
 
@@ -190,19 +190,21 @@ def main() -> None:
         ],
         supports_check_mode=True,
     )
-    given = module.params
-    if given["state"] != "fenced":
-        module.fail_json(msg=f"state {given['state']} is the action plugin's; call this as a task, not as a module")
+    params = module.params
+    if params["state"] != "fenced":
+        module.fail_json(
+            msg=f"state {params['state']} requires the action plugin; call this as a task, not as a module"
+        )
     if not module.check_mode:
-        lease = fence.Lease(given["controller"], given["token"], time.time() + given["lease"])
-        gone = None if given["take_over"] else frozenset(given["gone"])
+        lease = fence.Lease(params["controller"], params["token"], time.time() + params["lease"])
+        gone = None if params["take_over"] else frozenset(params["gone"])
         try:
-            fence.take(given["owner"], lease, gone=gone)
+            fence.take(params["owner"], lease, gone=gone)
         except fence.Held as other:
             module.fail_json(msg=str(other), holder=other.holder)
         except Failed as failure:
             module.fail_json(msg=str(failure))
-    # Not a change of the host: what is done under the lease is, and says so itself.
+    # Taking the lease does not count as a change. The tasks that run under the lease report their own changes.
     module.exit_json(changed=False)
 
 

@@ -6,49 +6,49 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: secrets
-short_description: Make the secrets of the site that are missing
+short_description: Generate the site's missing secrets
 version_added: 0.1.0
 author: [Holdfast founders (@holdfast)]
 description:
-  - Makes every secret that the descriptors of the inventory's services declare and the site's secret store
-    doesn't have, and the site's CA. What is there is never replaced.
-  - A service is in the inventory when a group of its name has hosts, or when its descriptor says that it is
-    on every host.
-  - Runs once for a play, on the controller. It belongs at the start of a run, before the first role.
-  - Refuses variables of roles that are not of the form which the roles declare. Those of a site with a C(site.yml) were
-    judged when it was read.
-  - Where an owner has no secrets at all, its hosts are asked first, those included that C(--limit) leaves out. When one
-    of them knows older secrets, or does not answer, nothing is made. No other run connects to a host.
-  - Secrets of one owner are made in one transaction. A second run that writes at the same time waits.
-  - The CA is a root (P-384, ten years) and an intermediate (P-256, five years) with the site's name,
-    kept as owner C(pki).
-    Once the intermediate is made, C(pki/root_key) may be taken out of the store and kept offline.
+  - Generates the site CA and every secret that the descriptors of the inventory's services declare, if they are missing
+    from the site's secrets backend. Existing values are never replaced.
+  - A service is in the inventory if the group with its name has hosts, or if its descriptor places it on every host.
+  - Runs once per play, on the controller. Put it at the start of a run, before the first role.
+  - Rejects role variables that do not match the roles' declarations. For a site with a C(site.yml), they were already
+    validated when that file was read.
+  - If an owner has no secrets at all, its hosts are queried first, including those excluded by C(--limit). If any of
+    them has older secrets or does not respond, nothing is generated. In all other cases, no host is contacted.
+  - Each owner's secrets are created in one transaction. A concurrent run that also writes has to wait.
+  - The CA consists of a root (P-384, ten years) and an intermediate (P-256, five years), named after the site and
+    stored under the owner C(pki).
+    Once the intermediate exists, you can remove C(pki/root_key) from the backend and keep it offline.
 attributes:
   check_mode:
-    description: Reports which secrets would be made.
+    description: Reports which secrets would be created.
     support: full
   diff_mode:
-    description: Names the secrets that are made. Values are never shown.
+    description: Lists the names of the created secrets. Values are never shown.
     support: full
 options:
   extra:
     description:
-      - Secrets that no descriptor declares, by owner and name, with their policy, such as those of a site's own
+      - Policies of secrets that no descriptor declares, by owner and name, such as those of the site's own
         applications.
-      - A policy has the keys of a descriptor's C(secrets), C(length), C(alphabet), C(lifetime) and C(rotation).
+      - A policy has the same keys as C(secrets) in a descriptor, namely C(length), C(alphabet), C(lifetime) and
+        C(rotation).
     type: dict
     default: {}
   give_up:
     description:
-      - What may be lost for good, by the names that the refusal gives, such as V(secrets/4f6a9c01be27).
+      - Confirms permanent data loss. Use the names from the error message, such as V(secrets/4f6a9c01be27).
     type: list
     elements: str
     default: []
 notes:
-  - The secrets are in Ansible Vault files, or, with V(secrets_backend=kv), on the server that V(secrets_kv) describes.
-  - The directory is the variable V(secrets_dir) (default C(secrets) in the inventory's directory).
-    The vault password is the one of the run, or the file or program that the variable
-    V(secrets_vault_password_file) names.
+  - Secrets are stored in Ansible Vault files or, with V(secrets_backend=kv), on the server set in V(secrets_kv).
+  - The variable V(secrets_dir) sets the directory (default C(secrets) in the inventory directory).
+    The vault password is the run's own, or comes from the file or script in the variable
+    V(secrets_vault_password_file).
 seealso:
   - plugin: holdfast.platform.secret
     plugin_type: lookup
@@ -56,10 +56,10 @@ seealso:
 """
 
 EXAMPLES = r"""
-- name: Make the secrets that are missing
+- name: Create the secrets that are missing
   holdfast.platform.secrets:
 
-- name: Make those of the site's own applications as well
+- name: Also create the secrets of the site's own applications
   holdfast.platform.secrets:
     extra:
       shop:
@@ -68,7 +68,7 @@ EXAMPLES = r"""
 
 RETURN = r"""
 created:
-  description: Names of the secrets that were made, sorted; in check mode, of those that would be.
+  description: Sorted names of the secrets that were created or, in check mode, would be created.
   type: list
   elements: str
   returned: always

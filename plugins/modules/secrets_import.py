@@ -6,31 +6,31 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: secrets_import
-short_description: Take existing values into the site's secret store
+short_description: Import existing values into the site's secrets backend
 version_added: 0.1.0
 author: [Holdfast founders (@holdfast)]
 description:
-  - Reads a file of passwords, keys or the parts of a CA that are in use already, and makes them the current values
+  - Reads a file of passwords, keys or CA parts that are already in use, and stores them as the current values
     of the site's secrets, with the policies that the descriptors and O(extra) declare.
-  - All of the file is checked before anything is changed. What nothing declares is refused by name.
-  - Runs once for a play, on the controller, and connects to no host.
+  - The whole file is validated before anything changes. Undeclared secrets are rejected by name.
+  - Runs once per play, on the controller, without connecting to any host.
 attributes:
   check_mode:
-    description: Reports what would be made and replaced.
+    description: Reports which secrets would be created and replaced.
     support: full
   diff_mode:
-    description: Names the secrets. Values are never shown.
+    description: Lists the names of the secrets. Values are never shown.
     support: full
 options:
   file:
     description:
-      - A file on the controller, as a whole encrypted with Ansible Vault or not.
-      - YAML or JSON, a mapping of owners, each with a mapping of names to values, which may be C(!vault); or lines
-        C(OWNER_NAME=value).
+      - A file on the controller, either plain or encrypted with Ansible Vault.
+      - It contains YAML or JSON that maps each owner to a mapping of names to values, which may be C(!vault), or
+        lines of the form C(OWNER_NAME=value).
     type: path
     required: true
   replace:
-    description: Whether values that are there may be replaced. A service learns of it in the next run of the site.
+    description: Whether to overwrite existing values. The next deployment applies the new values to the services.
     type: bool
     default: false
   extra:
@@ -43,32 +43,32 @@ seealso:
 """
 
 EXAMPLES = r"""
-- name: Take in what the old site used
+- name: Import the secrets of the old site
   holdfast.platform.secrets_import:
     file: ~/old-site.yml
 
-# The file, or the same encrypted with ansible-vault:
+# Example file, which may also be encrypted with ansible-vault:
 #
 #   postgresql:
-#     superuser: its password
+#     superuser: first-password
 #   etcd:
-#     root: another one
+#     root: second-password
 """
 
 RETURN = r"""
 created:
-  description: Names of the secrets that were not there before.
+  description: Names of the secrets that did not exist before.
   type: list
   elements: str
   returned: always
   sample: [etcd/root]
 replaced:
-  description: Names of those that had another value.
+  description: Names of the secrets that had a different value.
   type: list
   elements: str
   returned: always
 unchanged:
-  description: Names of those that had this value already.
+  description: Names of the secrets that already had the imported value.
   type: list
   elements: str
   returned: always

@@ -6,35 +6,34 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: secrets_move
-short_description: Move the site's secrets to the other backend
+short_description: Migrate the site's secrets to the other backend
 version_added: 0.1.0
 author: [Holdfast founders (@holdfast)]
 description:
   - Copies all secrets, with every version, policy and journal, from Ansible Vault files to a key-value server or
-    back, reads the copy, and fails unless it equals what is still in the first place.
-  - The first place is not touched, unless O(remove) says so, and then only afterwards. A move that was killed is
-    begun again.
-  - Runs once for a play, on the controller, and connects to no host.
-  - Which backend runs use is not changed. That is the variable V(secrets_backend).
+    back. It then reads the target and fails unless it matches the source.
+  - The source changes only if O(remove) is set, and only after that comparison. Rerun an interrupted migration.
+  - Runs once per play, on the controller, without connecting to any host.
+  - Does not change which backend is in use. Set the variable V(secrets_backend) for that.
 attributes:
   check_mode:
     description: Reports which owners' secrets would be moved.
     support: full
   diff_mode:
-    description: There is no difference that could be shown.
+    description: There is no diff to show.
     support: none
 options:
   to:
-    description: The backend that gets the secrets.
+    description: The target backend.
     type: str
     choices: [files, kv]
     required: true
   replace:
-    description: Whether other values, which the new place has already, may be replaced.
+    description: Whether to overwrite different values that already exist in the target.
     type: bool
     default: false
   remove:
-    description: Whether the secrets are taken away from the old place when the copy is proved.
+    description: Whether to remove the secrets from the source after verifying the target.
     type: bool
     default: false
 seealso:
@@ -43,7 +42,7 @@ seealso:
 """
 
 EXAMPLES = r"""
-- name: Copy everything to the key-value server that secrets_kv describes
+- name: Copy all secrets to the key-value server in secrets_kv
   holdfast.platform.secrets_move:
     to: kv
 """
@@ -56,17 +55,17 @@ moved:
   returned: always
   sample: [etcd, pki]
 equal:
-  description: Owners whose secrets were there already.
+  description: Owners whose secrets were already in the target.
   type: list
   elements: str
   returned: always
 kept:
-  description: Owners that only the new place has. Their secrets are as they were.
+  description: Owners that exist only in the target. Their secrets are unchanged.
   type: list
   elements: str
   returned: always
 removed:
-  description: Owners whose secrets were taken away from the old place.
+  description: Owners whose secrets were removed from the source.
   type: list
   elements: str
   returned: always

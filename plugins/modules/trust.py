@@ -7,63 +7,63 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: trust
-short_description: Try whom a host trusts, and what it serves, while the site's CA is rotated
+short_description: Test which CAs a host trusts and which certificates it serves during a CA rotation
 version_added: 0.1.0
 author:
   - Holdfast founders (@holdfast)
 description:
-  - What C(playbooks/rotate.yml) asks of every host before it goes on with the rotation of the site's CA.
-  - The controller makes certificates for the purpose, for the host's own names and for fifteen minutes. On the host
-    they are tried against every file of trusted roots below C(/etc/holdfast), and offered to every port at which its
-    services serve their certificates, as the catalogue declares them, in real handshakes.
-  - Nothing is changed.
+  - C(playbooks/rotate.yml) runs this on every host before it continues a rotation of the site CA.
+  - The controller issues probe certificates for the host's own names, valid for fifteen minutes. The host verifies
+    them against every CA bundle under C(/etc/holdfast). It also presents them in real handshakes to every port on which
+    its services serve their certificates, as declared in the catalog.
+  - This module changes nothing.
 attributes:
   check_mode:
     support: full
-    description: It only reads.
+    description: The module is read-only.
   diff_mode:
     support: none
     description: There is nothing to show.
 options:
   state:
     description:
-      - V(accepted) fails unless the CA that comes next is trusted by all files and ports.
-      - V(served) fails unless all certificates of the host, in files and on ports, are of the CA that signs today.
-      - V(refused) fails unless the CA that was retired is trusted by no file and no port. It passes when that one has
-        the root of today; then only the certificates were to be renewed.
+      - V(accepted) fails unless all files and ports trust the next CA.
+      - V(served) fails unless the current CA issued all of the host's certificates, both in files and on ports.
+      - V(refused) fails if any file or port trusts the retired CA. It passes if the retired CA has the same root as the
+        current one, because then only the certificates needed renewal.
     type: str
     choices: [accepted, served, refused]
     required: true
   payload:
-    description: Private. What the controller's half of this module asks of the host's half.
+    description: Internal. The request that the action plugin sends to the host.
     type: dict
     suboptions:
       ports:
-        description: Where the host serves its certificates.
+        description: The ports on which the host serves its certificates.
         type: list
         elements: dict
       probes:
-        description: Certificates to try, with their keys.
+        description: The probe certificates, with their keys.
         type: dict
       issuer:
-        description: Who signs today.
+        description: The certificate of the current issuer.
         type: str
 notes:
-  - The host needs the C(openssl) program.
+  - Requires C(openssl) on the host.
 seealso:
   - module: holdfast.platform.certificate
   - module: holdfast.platform.rotation
 """
 
 EXAMPLES = r"""
-- name: Make sure that every host trusts the new CA
+- name: Verify that every host trusts the new CA
   holdfast.platform.trust:
     state: accepted
 """
 
 RETURN = r"""
 ports:
-  description: The ports that were asked, C(service/port).
+  description: The tested ports, as C(service/port).
   type: list
   elements: str
   returned: success
@@ -92,11 +92,11 @@ def main() -> None:
         supports_check_mode=True,
     )
     if module.params["payload"] is None:
-        module.fail_json(msg="this module is called by its action plugin only")
-    question = trust.Question.of(module.params["payload"])
-    ask = {"accepted": trust.accepted, "served": trust.served, "refused": trust.refused}[module.params["state"]]
+        module.fail_json(msg="this module can only be called by its action plugin")
+    request = trust.Question.of(module.params["payload"])
+    run_check = {"accepted": trust.accepted, "served": trust.served, "refused": trust.refused}[module.params["state"]]
     try:
-        problems = ask(question)
+        problems = run_check(request)
     except Failed as failure:
         module.fail_json(msg=str(failure))
     if problems:

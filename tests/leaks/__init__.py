@@ -1,9 +1,9 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Look for values of the site's secrets where they must not be: processes, output, logs, files that others can read.
+"""Search for leaked secret values in processes, output, logs and world-readable files.
 
-What is found is named by its secret and place; the value itself is never printed.
+Findings name the secret and the location. The value itself is never printed.
 """
 
 from __future__ import annotations
@@ -30,15 +30,15 @@ from tests.lab.running import RunningLab
 
 from .sampler import READY
 
-#: Files of hosts that are searched whoever can read them: logs, and what Ansible may leave.
+#: Host files that are searched regardless of permissions: logs and possible Ansible leftovers.
 WRITTEN = "/var/log /tmp /var/tmp /root/.ansible /home/*/.ansible /root/.*_history /home/*/.*_history"
-#: What packages bring, and nobody writes to. A search of everything looks there too.
+#: Directories that only packages write to. Only a full search includes them.
 PACKAGED = ("/usr", "/var/lib/dpkg", "/var/lib/apt", "/var/cache/apt")
 
-#: Where etcdctl and redis-cli take a password from, if not from a command line. Only root sees it of root's processes.
+#: Password variables of etcdctl and redis-cli, used instead of arguments. Only root can read them in root's processes.
 ACCEPTED = {("environ", 0, "ETCDCTL_USER"), ("environ", 0, "REDISCLI_AUTH")}
 
-# The needles come on standard input: they are on no command line, and their file is for root alone.
+# The needles arrive on stdin, so they appear on no command line. Only root can read their file.
 _HOST = """
 umask 077; export LC_ALL=C
 needles=$(mktemp -p /run); trap 'rm -f "$needles"' EXIT; cat > "$needles"
@@ -52,7 +52,7 @@ true
 
 
 def values(lab: RunningLab) -> dict[str, set[str]]:
-    """Every version of every secret of the lab's site, by path; certificates are no secrets."""
+    """Return every version of every secret of the lab's site, by path. Certificates are not secret."""
     store = VaultFiles(lab.lab.home / "secrets", Passwords(DataLoader(), str(lab.lab.home / "vault-password")))
     return {
         f"{owner}/{name}": set(secret.versions())
@@ -63,32 +63,32 @@ def values(lab: RunningLab) -> dict[str, set[str]]:
 
 
 def needles(secrets: Mapping[str, Iterable[str]]) -> dict[str, str]:
-    """The texts that would betray a value, each with its secret's path.
+    """Return the strings that would reveal a value, each mapped to its secret's path.
 
-    A value; its base64, wherever it stands in what was encoded (so the three ways in which its bits can lie); as a part
-    of a URL. Keys of several lines count by each line that holds bits of the key.
+    These are the value itself, its base64 encoding in all three possible alignments, and its URL encoding. For a
+    multiline key, each line that contains key material counts.
     """
-    found: dict[str, str] = {}
+    patterns: dict[str, str] = {}
     for path, versions in secrets.items():
         for value in versions:
             data = value.encode()
             forms = {line for line in value.splitlines() if _telling(line)} | {quote(value, safe="")}
             for shift in range(3):
                 encoded = base64.b64encode(b"\0" * shift + data).decode()
-                # The first and last letters hold bits of what is around the value.
+                # The first and last characters include bits of the surrounding data.
                 forms.add(encoded[(shift * 8 + 5) // 6 : (shift + len(data)) * 8 // 6])
-            found |= dict.fromkeys((form for form in forms if len(form) >= 8), path)
-    return found
+            patterns |= dict.fromkeys((form for form in forms if len(form) >= 8), path)
+    return patterns
 
 
 def _telling(line: str) -> bool:
-    """Whether a line of a value holds bits of it: every OpenSSH key begins alike (PROTOCOL.key of OpenSSH)."""
+    """Return whether a line contains secret material. All OpenSSH keys start alike (OpenSSH's PROTOCOL.key)."""
     return "-----" not in line and not line.startswith("b3BlbnNzaC1rZXkt")
 
 
 @dataclass
 class Watch:
-    """What was seen of a lab's processes, and of the controller's, while it was watched: a context manager."""
+    """A context manager that samples the processes of the lab's hosts and of the controller."""
 
     lab: RunningLab
     file: Path
@@ -102,14 +102,14 @@ class Watch:
         )
         deadline = time.monotonic() + 30
         while not (self.file.exists() and READY in self.file.read_text()):
-            assert self._process.poll() is None, "the sampler ended"
-            assert time.monotonic() < deadline, "the sampler writes nothing"
+            assert self._process.poll() is None, "the sampler exited"
+            assert time.monotonic() < deadline, "the sampler wrote no output"
             time.sleep(0.05)
         return self
 
     def __exit__(self, *_: object) -> None:
         assert self._process is not None
-        assert self._process.poll() is None, "the sampler ended before its time"
+        assert self._process.poll() is None, "the sampler exited prematurely"
         self._process.terminate()
         self._process.wait()
         self.samples = [json.loads(line) for line in self.file.read_text().splitlines() if f"{line}\n" != READY]
@@ -117,22 +117,22 @@ class Watch:
 
 
 def spaces(lab: RunningLab) -> dict[str, str]:
-    """The hosts, and the controller, by their PID namespaces."""
-    found = {os.readlink("/proc/self/ns/pid"): "controller"}  # noqa: PTH115
+    """Map each PID namespace to its host or to the controller."""
+    names = {os.readlink("/proc/self/ns/pid"): "controller"}  # noqa: PTH115
     for name, container in lab.containers.items():
         container.reload()
-        found[os.readlink(f"/proc/{container.attrs['State']['Pid']}/ns/pid")] = name  # noqa: PTH115
-    return found
+        names[os.readlink(f"/proc/{container.attrs['State']['Pid']}/ns/pid")] = name  # noqa: PTH115
+    return names
 
 
 def in_processes(watch: Watch, needles: Mapping[str, str]) -> list[str]:
-    """Values on command lines and in environments, of the lab's hosts and of this machine's own processes.
+    """Find values in the command lines and environments of processes on the lab's hosts and on this machine.
 
-    Fails when a host was not seen at all: then there was nothing to find.
+    Fails if a host was never sampled, because an empty result would then prove nothing.
     """
     hosts = spaces(watch.lab)
-    looked = {hosts[sample["space"]] for sample in watch.samples}
-    assert looked == set(hosts.values()), f"no process was seen of {sorted(set(hosts.values()) - looked)}"
+    sampled = {hosts[sample["space"]] for sample in watch.samples}
+    assert sampled == set(hosts.values()), f"no process was sampled on {sorted(set(hosts.values()) - sampled)}"
     return sorted(
         {
             f"{hosts[sample['space']]}: {_program(sample, part)}: {path}"
@@ -151,38 +151,38 @@ def _program(sample: Mapping[str, Any], part: str) -> str:
 
 
 def within(text: str, needles: Mapping[str, str]) -> set[str]:
-    """The secrets of which a text holds something."""
+    """Return the secrets that appear in a string."""
     return {path for needle, path in needles.items() if needle in text}
 
 
 def on_hosts(lab: RunningLab, needles: Mapping[str, str], *, everything: bool) -> list[str]:
-    """Values in journals, logs, Ansible's leftovers and files that everybody can read, of all hosts."""
+    """Find values in the journals, logs, Ansible leftovers and world-readable files of all hosts."""
     prune = "" if everything else " ".join(f"-o -path {path}" for path in PACKAGED)
     script = _HOST.replace("WRITTEN", WRITTEN).replace("PRUNE", prune)
 
     def search(host: str) -> list[str]:
         output = lab.run(host, script, stdin="".join(f"{needle}\n" for needle in needles), timeout=600)
         pairs = (line.rsplit(":", 1) for line in output.splitlines())
-        return [f"{host}: {place}: {needles.get(needle, '?')}" for place, needle in pairs]
+        return [f"{host}: {location}: {needles.get(needle, '?')}" for location, needle in pairs]
 
     with ThreadPoolExecutor(2) as pool:
-        return sorted({line for found in pool.map(search, lab.containers) for line in found})
+        return sorted({line for leaks in pool.map(search, lab.containers) for line in leaks})
 
 
 def in_files(places: Iterable[Path], needles: Mapping[str, str]) -> list[str]:
-    """Values in files of the controller, and below directories."""
-    found = []
-    for place in places:
-        for file in sorted(place.rglob("*")) if place.is_dir() else [place]:
+    """Find values in files on the controller, searching directories recursively."""
+    leaks = []
+    for location in places:
+        for file in sorted(location.rglob("*")) if location.is_dir() else [location]:
             with contextlib.suppress(OSError):
                 if file.is_file():
                     text = file.read_bytes().decode(errors="replace")
-                    found += [f"controller: {file}: {path}" for path in sorted(within(text, needles))]
-    return found
+                    leaks += [f"controller: {file}: {path}" for path in sorted(within(text, needles))]
+    return leaks
 
 
 @contextlib.contextmanager
 def private() -> Iterator[Path]:
-    """A directory for nobody but this user, which ends with the block."""
+    """Yield a temporary directory that only this user can access."""
     with tempfile.TemporaryDirectory(prefix="holdfast-leaks-") as directory:
         yield Path(directory)

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Credentials are replaced while clients write: no operation fails, wherever the controller is killed."""
+"""Credentials are rotated while clients write. No operation fails, no matter when the controller is killed."""
 
 from __future__ import annotations
 
@@ -27,9 +27,9 @@ def test_every_kind_at_once_while_two_hosts_write(
 ) -> None:
     before = rotation.known(*EVERY)
     with rotation.clients("rotation") as entries:
-        begun = time.monotonic()
+        started = time.monotonic()
         result = lab.play(PLAYBOOK, *rotation.options(",".join(EVERY)), "--diff", "-vvv")
-        seconds = time.monotonic() - begun
+        seconds = time.monotonic() - started
     assert result.returncode == 0, result.stdout[-3000:]
     after = rotation.known(*EVERY)
     rotation.judge(before, after)
@@ -43,7 +43,7 @@ def test_every_kind_at_once_while_two_hosts_write(
 
 
 def test_killed_it_goes_on(rotation: Rotation) -> None:
-    """The same rotation three times; every run goes on where the one before it was."""
+    """Kill the same rotation three times. Each run resumes where the previous one stopped."""
     before = rotation.known(*EVERY)
     with rotation.clients("rotation-killed"):
         for phase, task in (
@@ -58,7 +58,7 @@ def test_killed_it_goes_on(rotation: Rotation) -> None:
 
 
 def test_a_second_controller_is_refused(rotation: Rotation, lab: RunningLab, tmp_path: Path) -> None:
-    """By the store while both work from the same one, and by the hosts when the other has a copy of its own."""
+    """The backend refuses a second controller that shares it. The hosts refuse one that has its own secrets."""
     secret, copy = "postgresql/rewind", tmp_path / "secrets"
     shutil.copytree(lab.lab.home / "secrets", copy)
     argv: list[str | Path] = [PROGRAMS / "ansible-playbook", "-i", lab.inventory, PLAYBOOK]
@@ -68,29 +68,29 @@ def test_a_second_controller_is_refused(rotation: Rotation, lab: RunningLab, tmp
     ) as first:  # fmt: skip
         assert first.stdout
         assert any("Enter verified" in line for line in first.stdout)
-        mine = rotation.rotate(secret)
+        same_backend = rotation.rotate(secret)
         other = rotation.rotate(secret, secrets_dir=str(copy))
-        said = first.stdout.read()
-    assert first.returncode == 0, said
-    assert mine.returncode != 0
-    assert "is at work on its rotation" in mine.stdout, mine.stdout[-3000:]
+        output = first.stdout.read()
+    assert first.returncode == 0, output
+    assert same_backend.returncode != 0
+    assert "is at work on its rotation" in same_backend.stdout, same_backend.stdout[-3000:]
     assert other.returncode != 0
     assert "is at work on a rotation, for another" in other.stdout, other.stdout[-3000:]
 
 
 @pytest.mark.full
 def test_the_old_user_is_waited_for(rotation: Rotation, lab: RunningLab) -> None:
-    """A program that keeps its connection stops the rotation where nothing is lost, and it can be aborted there."""
+    """An application that keeps its connection stops the rotation at a safe point, where it can be aborted."""
     user, password = lab.credential(APP)
     target = f"host=postgresql.lab.internal port=5000 dbname=app user={user} sslmode=require connect_timeout=10"
     lab.ssh(WRITER, "command -v psql || sudo apt-get -qy install postgresql-client >/dev/null")
     argv = [*lab.lab.ssh_command(lab.address(WRITER)), f"read -r PGPASSWORD; export PGPASSWORD; psql '{target}'"]
-    held = subprocess.Popen(
+    session = subprocess.Popen(
         argv, stdin=subprocess.PIPE, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL, text=True
     )
-    assert held.stdin
-    held.stdin.write(f"{password}\n")
-    held.stdin.flush()
+    assert session.stdin
+    session.stdin.write(f"{password}\n")
+    session.stdin.flush()
     try:
         time.sleep(3)
         result = rotation.rotate(APP, postgresql_rotation_drain=0)
@@ -100,26 +100,26 @@ def test_the_old_user_is_waited_for(rotation: Rotation, lab: RunningLab) -> None
         listed = lab.play(ROOT / "playbooks/secrets.yml")
         assert "'switched' done, 'drained' next" in listed.stdout
     finally:
-        held.kill()
-        held.wait()
+        session.kill()
+        session.wait()
     assert rotation.rotate(APP, rotate_abort=True).returncode == 0
     assert lab.credential(APP) == (user, password)
-    shown = lab.play(ROOT / "playbooks/evidence.yml").stdout
-    assert "rotate-abort" in shown, shown
+    audit_log = lab.play(ROOT / "playbooks/evidence.yml").stdout
+    assert "rotate-abort" in audit_log, audit_log
 
 
 @pytest.mark.full
 def test_aborted_after_each_phase_the_old_values_are_back(rotation: Rotation) -> None:
     with rotation.clients("rotation-aborted"):
-        # Once the last phase has been entered there is no way back, so the last point is the end of the one before.
+        # Rollback is impossible once the last phase is entered, so the last point is the end of the previous phase.
         for point in (*(f"Enter {phase}" for phase in PHASES[:-1]), f"Finish {PHASES[-2]}"):
             before = rotation.known(*EVERY)
             rotation.killed(",".join(EVERY), point)
             result = rotation.rotate(",".join(EVERY), rotate_abort=True)
             assert result.returncode == 0, f"at '{point}': {result.stdout[-3000:]}"
             assert rotation.known(*EVERY) == before, point
-            for secret, known in before.items():
-                assert rotation.gets_in("data-a1", secret, *known), f"{secret} at '{point}'"
+            for secret, credential in before.items():
+                assert rotation.gets_in("data-a1", secret, *credential), f"{secret} at '{point}'"
     rotation.killed(",".join(EVERY), within("retired", "Make sure that the old values"))
     result = rotation.rotate(",".join(EVERY), rotate_abort=True)
     assert result.returncode != 0
@@ -127,7 +127,7 @@ def test_aborted_after_each_phase_the_old_values_are_back(rotation: Rotation) ->
     assert rotation.rotate(",".join(EVERY)).returncode == 0
 
 
-# Prints what this host's member of etcd says to a login that is signed here, with the key that stdin has.
+# Prints the local etcd member's response to a token that is signed with the key from stdin.
 SIGNED = """
 import base64, hmac, json, socket, ssl, sys, time, urllib.error, urllib.request
 def part(data):
@@ -148,7 +148,7 @@ except urllib.error.HTTPError as error:
 
 @pytest.mark.full
 def test_another_key_of_etcds_logins(rotation: Rotation, lab: RunningLab) -> None:
-    """Members restart, and know different keys meanwhile, for longer when the run is killed."""
+    """Members restart, and have different keys in the meantime. Killing the run prolongs that period."""
     secret = "etcd/token"
     old = lab.secret(secret)
     with rotation.clients("rotation-token"):
@@ -157,13 +157,13 @@ def test_another_key_of_etcds_logins(rotation: Rotation, lab: RunningLab) -> Non
         assert result.returncode == 0, result.stdout[-3000:]
     new = lab.secret(secret)
     for host in MEMBERS:
-        for key, answer in ((new, "auth store is old"), (old, "invalid auth token")):
-            said = lab.run(host, f"python3 -c '{SIGNED}'", key)
-            assert answer in said, said
+        for key, expected in ((new, "auth store is old"), (old, "invalid auth token")):
+            output = lab.run(host, f"python3 -c '{SIGNED}'", key)
+            assert expected in output, output
     assert lab.play(ROOT / "playbooks/verify.yml").returncode == 0
 
 
-#: What happens between two writes of the journal, for credentials of services and of applications.
+#: Tasks between two journal writes, for both service and application credentials.
 BETWEEN = [
     ("added", "Keep other controllers out"),
     ("added", "Accept what is used"),
@@ -200,17 +200,19 @@ def test_killed_anywhere(
     points: Sequence[tuple[Point, float]],
     capsys: pytest.CaptureFixture[str],
 ) -> None:
-    """A run is killed at one point, the next one at the point after it, and so on to the end of the rotation. What it
-    leaves is what rotations before and after it leave that nobody disturbs."""
+    """Kill successive runs at successive points until the rotation completes.
+
+    The resulting state must match that of uninterrupted rotations before and after it.
+    """
     named = ",".join(secrets)
     assert rotation.rotate(named).returncode == 0
-    undisturbed = rotation.state()
+    baseline = rotation.state()
     before = rotation.known(*secrets)
-    begun = time.monotonic()
+    started = time.monotonic()
     with rotation.clients("rotation-killed"):
         kills = rotation.killed_along(named, points)
     with capsys.disabled():
-        print(f"\n{len(secrets)} credentials: killed {kills} times in {time.monotonic() - begun:.0f} s")
+        print(f"\n{len(secrets)} credentials: killed {kills} times in {time.monotonic() - started:.0f} s")
     rotation.judge(before, rotation.known(*secrets))
     assert rotation.rotate(named).returncode == 0
-    assert rotation.state() == undisturbed
+    assert rotation.state() == baseline

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Keys of SSH are replaced while clients log in with them and backups are made: nobody is refused."""
+"""SSH keys are rotated while clients log in with them and backups run. No login is rejected."""
 
 from __future__ import annotations
 
@@ -23,9 +23,9 @@ from tests.rotations import rotate
 STORES = ("backup-a1", "backup-b1")
 MEMBER = "data-b1"
 STOP = "/run/holdfast-test-stop"
-# sshd shuts its port for a moment when it reloads, and a busy machine is slow to answer.
+# sshd closes its port briefly when it reloads, and a busy machine responds slowly.
 PATIENT = ("-o", "ConnectionAttempts=3", "-o", "ConnectTimeout=60")
-# One login after the other at both stores, as etcd's backups make them; prints how many, and who refused one.
+# Logs in to both backup stores in a loop, as etcd backups do. Prints each rejection and the number of logins.
 LOGINS = f"""
 rm -f {STOP}; count=0
 while [ ! -e {STOP} ]; do for store in {" ".join(STORES)}; do
@@ -38,15 +38,15 @@ echo $count logins
 
 @contextmanager
 def logging_in(lab: RunningLab) -> Iterator[list[str]]:
-    """Log in to the stores from a member all the while; the list is what was said, afterwards."""
-    said: list[str] = []
+    """Log in to the backup stores continuously from a member. On exit, the yielded list contains the output."""
+    output: list[str] = []
     argv = ["docker", "exec", str(lab.containers[MEMBER].name), "bash", "-c", LOGINS]
     with subprocess.Popen(argv, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True) as running:
         try:
-            yield said
+            yield output
         finally:
             lab.run(MEMBER, f"touch {STOP}")
-            said += running.communicate(timeout=60)[0].splitlines()
+            output += running.communicate(timeout=60)[0].splitlines()
 
 
 @pytest.mark.full
@@ -55,120 +55,122 @@ def test_another_key_of_the_stores(lab: RunningLab, capsys: pytest.CaptureFixtur
     failed = "psql -XAtc 'SELECT failed_count FROM pg_stat_archiver'"
     host = leader(lab)
     refused = as_postgres(lab, host, failed)
-    with logging_in(lab) as said:
+    with logging_in(lab) as output:
         result = rotate(lab, "backup_store/host_key")
     assert result.returncode == 0, result.stdout[-3000:]
-    assert said[-1].endswith("logins"), said
-    assert len(said) == 1, said
-    assert int(said[-1].split()[0]) > 20
+    assert output[-1].endswith("logins"), output
+    assert len(output) == 1, output
+    assert int(output[-1].split()[0]) > 20
     assert lab.secret("backup_store/host_key") != before
     as_postgres(lab, host, "psql -XAtc 'SELECT pg_switch_wal()'")
     backup = lab.play(ROOT / "playbooks/backup.yml", "--tags", "etcd,postgresql")
     assert backup.returncode == 0, backup.stdout[-3000:]
     assert as_postgres(lab, host, failed) == refused
     with capsys.disabled():
-        print(f"\n{said[-1]} at the stores, none refused")
+        print(f"\n{output[-1]} to the backup stores, none rejected")
 
 
 def shown_keys(lab: RunningLab, host: str) -> set[str]:
-    """The keys that a host shows, one of each type."""
+    """Return the host keys that a host offers, one of each type."""
     argv = ["ssh-keyscan", "-T", "20", lab.address(host)]
-    done = subprocess.run(argv, capture_output=True, text=True, check=True)
-    return {" ".join(line.split()[1:3]) for line in done.stdout.splitlines() if not line.startswith("#")}
+    process = subprocess.run(argv, capture_output=True, text=True, check=True)
+    return {" ".join(line.split()[1:3]) for line in process.stdout.splitlines() if not line.startswith("#")}
 
 
 @contextmanager
 def administering(lab: RunningLab, hosts: list[str]) -> Iterator[list[str]]:
-    """Log in to all hosts in turn, each time anew, knowing what the controller knows; the list is what went wrong, and
-    at its end how many logins there were."""
-    said: list[str] = []
-    over = threading.Event()
+    """Log in to all hosts in turn, with new connections and the controller's known_hosts.
+
+    On exit, the yielded list contains the errors, followed by the number of logins.
+    """
+    output: list[str] = []
+    stop = threading.Event()
 
     def log_in() -> None:
         count = 0
-        while not over.is_set():
+        while not stop.is_set():
             for host in hosts:
                 command = lab.lab.ssh_command(lab.address(host))
                 argv = [command[0], *PATIENT, *command[1:], "true"]
-                done = subprocess.run(argv, stdin=subprocess.DEVNULL, capture_output=True, text=True, check=False)
-                said.extend([f"{host}: {done.stderr}"] if done.returncode else [])
+                process = subprocess.run(argv, stdin=subprocess.DEVNULL, capture_output=True, text=True, check=False)
+                output.extend([f"{host}: {process.stderr}"] if process.returncode else [])
                 count += 1
             time.sleep(1)
-        said.append(f"{count} logins")
+        output.append(f"{count} logins")
 
     worker = threading.Thread(target=log_in)
     worker.start()
     try:
-        yield said
+        yield output
     finally:
-        over.set()
+        stop.set()
         worker.join()
 
 
 @pytest.mark.full
 def test_other_keys_of_the_hosts(lab: RunningLab, capsys: pytest.CaptureFixture[str]) -> None:
-    """Every login of the run itself, and of a person beside it, knows whom it talks to."""
+    """Host key verification succeeds for every login, both by the run itself and by a concurrent administrator."""
     hosts = sorted(lab.containers.keys() - {"router"})
     before = {host: shown_keys(lab, host) for host in hosts}
-    known = lab.lab.home / "known_hosts"
-    with administering(lab, hosts) as said:
+    known_hosts = lab.lab.home / "known_hosts"
+    with administering(lab, hosts) as output:
         result = rotate(lab, "base/ssh_host_keys")
     assert result.returncode == 0, result.stdout[-3000:]
-    assert len(said) == 1, said
+    assert len(output) == 1, output
     for host in hosts:
         after = shown_keys(lab, host)
         assert after, host
-        assert not after & before[host], f"{host} shows an old key"
-        assert all(key in known.read_text() for key in after)
-        assert not any(key in known.read_text() for key in before[host])
+        assert not after & before[host], f"{host} offers an old key"
+        assert all(key in known_hosts.read_text() for key in after)
+        assert not any(key in known_hosts.read_text() for key in before[host])
         files = lab.run(host, "ls /etc/ssh/ssh_host_* /etc/ssh/holdfast/*/*_key 2>/dev/null", check=False).split()
-        assert len(files) == len(after), f"{host} has other keys too: {files}"
+        assert len(files) == len(after), f"{host} has extra keys: {files}"
     again = lab.play(ROOT / "playbooks/site.yml", "--tags", "base")
     assert again.returncode == 0, again.stdout[-3000:]
     assert "  changed " not in again.stdout.partition("\nservice ")[0], again.stdout
     with capsys.disabled():
-        print(f"\n{said[-1]} at {len(hosts)} hosts, none refused")
+        print(f"\n{output[-1]} to {len(hosts)} hosts, none rejected")
 
 
 @pytest.mark.full
 def test_another_key_to_log_in_with(lab: RunningLab, tmp_path: Path) -> None:
-    """The run itself logs in with the key that it replaces; the first one was put there by whoever made the host."""
-    file, own = tmp_path / "key", "/home/deploy/.ssh/authorized_keys"
-    given = ["-e", "base_deploy_user=deploy", "-e", f"base_deploy_key_file={file}"]
-    taken = lab.play(ROOT / "playbooks/site.yml", "--tags", "base", *given)
-    assert taken.returncode == 0, taken.stdout[-3000:]
+    """The run logs in with the key that it rotates. The initial key was installed when the host was provisioned."""
+    file, authorized_keys = tmp_path / "key", "/home/deploy/.ssh/authorized_keys"
+    options = ["-e", "base_deploy_user=deploy", "-e", f"base_deploy_key_file={file}"]
+    enabled = lab.play(ROOT / "playbooks/site.yml", "--tags", "base", *options)
+    assert enabled.returncode == 0, enabled.stdout[-3000:]
     assert file.stat().st_mode & 0o777 == 0o600
     old = tmp_path / "old"
     shutil.copy(file, old)
     public = subprocess.run(["ssh-keygen", "-y", "-f", old], capture_output=True, text=True, check=True).stdout
-    lab.run(MEMBER, f"cat >> {own}", stdin=public)
+    lab.run(MEMBER, f"cat >> {authorized_keys}", stdin=public)
     assert all(gets_in(lab, host, old) for host in (MEMBER, "app-c1"))
-    result = rotate(lab, "base/deploy_key", *given, "-e", f"ansible_ssh_private_key_file={file}")
+    result = rotate(lab, "base/deploy_key", *options, "-e", f"ansible_ssh_private_key_file={file}")
     assert result.returncode == 0, result.stdout[-3000:]
     assert file.read_text() != old.read_text()
     for host in (MEMBER, "app-c1"):
         assert gets_in(lab, host, file), host
         assert not gets_in(lab, host, old), host
-    assert public.split()[1] not in lab.run(MEMBER, f"cat {own}")
-    # A site that does not want it any more: the key goes, and the one of whoever made the host is still there.
-    back = lab.play(ROOT / "playbooks/site.yml", "--tags", "base")
-    assert back.returncode == 0, back.stdout[-3000:]
+    assert public.split()[1] not in lab.run(MEMBER, f"cat {authorized_keys}")
+    # If the site stops using the deploy key, that key is removed and the provisioning key remains.
+    disabled = lab.play(ROOT / "playbooks/site.yml", "--tags", "base")
+    assert disabled.returncode == 0, disabled.stdout[-3000:]
     assert not gets_in(lab, MEMBER, file)
 
 
 def gets_in(lab: RunningLab, host: str, key: Path) -> bool:
-    """Whether a key, and no other one, gets in."""
+    """Return whether a login with only this key succeeds."""
     settings = ("IdentitiesOnly=yes", "BatchMode=yes", f"UserKnownHostsFile={lab.lab.home / 'known_hosts'}")
     options = [part for setting in settings for part in ("-o", setting)]
     argv = ["ssh", "-F", "none", "-i", str(key), *PATIENT, *options, f"deploy@{lab.address(host)}", "true"]
-    done = subprocess.run(argv, stdin=subprocess.DEVNULL, capture_output=True, text=True, check=False)
-    assert done.returncode == 0 or "Permission denied" in done.stderr, done.stderr
-    return done.returncode == 0
+    process = subprocess.run(argv, stdin=subprocess.DEVNULL, capture_output=True, text=True, check=False)
+    assert process.returncode == 0 or "Permission denied" in process.stderr, process.stderr
+    return process.returncode == 0
 
 
 @pytest.mark.full
 def test_another_passphrase_of_the_copies(lab: RunningLab) -> None:
-    """Copies of before are read with the new passphrase, and the old one opens nothing."""
+    """Earlier backups are readable with the new passphrase, and the old passphrase no longer works."""
     secret, settings = "etcd/backup", "/etc/holdfast/backup/etcd"
     old = lab.secret(secret)
     assert lab.play(ROOT / "playbooks/backup.yml", "--tags", "etcd").returncode == 0
@@ -179,17 +181,17 @@ def test_another_passphrase_of_the_copies(lab: RunningLab) -> None:
     assert result.returncode == 0, result.stdout[-3000:]
     assert lab.secret(secret) != old
     after = lab.run(MEMBER, f"{restic} {settings}/passphrase {listed}", timeout=120)
-    assert {copy["id"] for copy in json.loads(before)} <= {copy["id"] for copy in json.loads(after)}
+    assert {backup["id"] for backup in json.loads(before)} <= {backup["id"] for backup in json.loads(after)}
     for store in STORES:
         refused = f"{restic} <(cat) -r sftp:{store}:/data cat config 2>&1; echo status $?"
-        said = lab.run(MEMBER, refused, stdin=old, timeout=120)
-        assert "wrong password" in said, said
+        output = lab.run(MEMBER, refused, stdin=old, timeout=120)
+        assert "wrong password" in output, output
     assert lab.play(ROOT / "playbooks/backup.yml", "--tags", "etcd").returncode == 0
 
 
 @pytest.mark.full
 def test_another_passphrase_of_the_databases_copies(lab: RunningLab) -> None:
-    """The database writes and is archived all the while; copies of before are read with the new passphrase."""
+    """Writes and WAL archiving continue throughout. Earlier backups are readable with the new passphrase."""
     secret, info = "postgresql/backup", "pgbackrest --stanza=lab --output=json info"
     failures = "psql -XAtqc 'SELECT failed_count FROM pg_stat_archiver'"
     old, host = lab.secret(secret), leader(lab)
@@ -201,7 +203,7 @@ def test_another_passphrase_of_the_databases_copies(lab: RunningLab) -> None:
     assert old not in result.stdout
     (stanza,) = json.loads(as_postgres(lab, host, info))
     assert stanza["status"]["code"] == 0
-    assert {copy["label"] for copy in before[0]["backup"]} <= {copy["label"] for copy in stanza["backup"]}
+    assert {backup["label"] for backup in before[0]["backup"]} <= {backup["label"] for backup in stanza["backup"]}
     for repository in (1, 2):
         for file in ("archive/lab/archive.info", "backup/lab/backup.info"):
             for name in (file, f"{file}.copy"):

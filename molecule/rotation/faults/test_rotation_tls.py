@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Certificates, and the CA that signs them, are replaced under load: no connection drops, no operation fails."""
+"""Certificates and their CA are rotated under load. No connection drops and no operation fails."""
 
 from __future__ import annotations
 
@@ -35,7 +35,7 @@ from tests.rotations import PLAYBOOK, asked, rotate
 APP, PKI = "app-c1", "/etc/holdfast/pki"
 MEMBERS = ("data-a1", "data-b1", "data-c1")
 LIFETIME = (0.5, 4.0)
-#: Every port of a member with a certificate behind it; s_client's way to ask for TLS, and whose certificate is shown.
+#: Every TLS port of a member, with the s_client options to start TLS and the service whose certificate it serves.
 PORTS = {
     2379: ("", "etcd"),
     2380: ("", "etcd"),
@@ -44,7 +44,7 @@ PORTS = {
     6432: ("-starttls postgres", "postgresql"),
 }
 
-# Holds a connection of each kind open while certificates change, and uses it afterwards. Runs on a member.
+# Keeps a connection of each kind open while certificates change, and uses it afterward. Runs on a member.
 HOLDER = r"""
 import http.client, json, socket, ssl, sys, psycopg2
 given = json.loads(sys.stdin.readline())
@@ -74,14 +74,14 @@ print(json.dumps([cursor.fetchone()[0], ask(etcd) == before, patroni.recv(100).d
 
 
 def held(lab: RunningLab) -> dict[str, Secret]:
-    """The parts of the CA in the lab's store."""
+    """Return the parts of the CA from the lab's secrets backend."""
     loader = DataLoader()
     loader.set_vault_secrets([("default", VaultSecret((lab.lab.home / "vault-password").read_bytes().strip()))])
     return dict(VaultFiles(lab.lab.home / "secrets", Passwords(loader)).read(site_ca.OWNER))
 
 
 def age(lab: RunningLab, host: str, service: str) -> None:
-    """Have the certificate of a host as it will be when two thirds of its life are over."""
+    """Replace a host's certificate with one that has passed two thirds of its lifetime."""
     directory = f"{PKI}/{service}"
     request = lab.run(
         host,
@@ -98,37 +98,37 @@ def age(lab: RunningLab, host: str, service: str) -> None:
     authority = site_ca.authority_of(held(lab))
     assert authority
     now = datetime.now(UTC)
-    young, issuer = x509.load_pem_x509_certificates(pki.sign(request, authority, plan.wanted[service], now).encode())
+    fresh, issuer = x509.load_pem_x509_certificates(pki.sign(request, authority, plan.wanted[service], now).encode())
     builder = x509.CertificateBuilder(
-        young.issuer,
-        young.subject,
-        young.public_key(),
+        fresh.issuer,
+        fresh.subject,
+        fresh.public_key(),
         x509.random_serial_number(),
         now - timedelta(days=61),
         now + timedelta(days=29),
-        list(young.extensions),
+        list(fresh.extensions),
     )
     key = serialization.load_pem_private_key(authority.intermediate.key.encode(), None)
     assert isinstance(key, ec.EllipticCurvePrivateKey)
     old = builder.sign(key, hashes.SHA256())
-    chain = b"".join(one.public_bytes(serialization.Encoding.PEM) for one in (old, issuer))
+    chain = b"".join(certificate.public_bytes(serialization.Encoding.PEM) for certificate in (old, issuer))
     lab.run(host, f"cat > {directory}/{service}.crt", chain.decode())
 
 
 def serials(lab: RunningLab) -> dict[tuple[str, int], str]:
-    """The serial number that each port of each member serves, asked of from another member, in a handshake."""
-    found = {}
+    """Return the serial number served on each port of each member, using a handshake from another member."""
+    served = {}
     for number, host in enumerate(MEMBERS):
         other = MEMBERS[(number + 1) % len(MEMBERS)]
         tls = f"-CAfile /etc/holdfast/ca.crt -cert {PKI}/etcd/etcd.crt -key {PKI}/etcd/etcd.key -verify_return_error"
-        for port, (way, _) in PORTS.items():
-            command = f"openssl s_client -connect {lab.address(host)}:{port} {way} {tls} </dev/null 2>/dev/null"
-            found[host, port] = lab.run(other, f"{command} | openssl x509 -noout -serial").strip().lower()
-    return found
+        for port, (starttls, _) in PORTS.items():
+            command = f"openssl s_client -connect {lab.address(host)}:{port} {starttls} {tls} </dev/null 2>/dev/null"
+            served[host, port] = lab.run(other, f"{command} | openssl x509 -noout -serial").strip().lower()
+    return served
 
 
 def issued(lab: RunningLab) -> dict[tuple[str, int], str]:
-    """The serial number of the certificate that lies on each host for each port."""
+    """Return the serial number of the certificate on disk for each host and port."""
     return {
         (host, port): lab.run(host, f"openssl x509 -noout -serial -in {PKI}/{service}/{service}.crt").strip().lower()
         for host in MEMBERS
@@ -138,7 +138,7 @@ def issued(lab: RunningLab) -> dict[tuple[str, int], str]:
 
 @contextmanager
 def holding(lab: RunningLab, host: str, to: str) -> Iterator[None]:
-    """Connections that are open all the while still work at the end."""
+    """Keep connections open during the block, and assert that they still work afterward."""
     user, password = lab.credential("postgresql/app_rw")
     sql = {"host": "postgresql.lab.internal", "port": 5000, "dbname": "app", "user": user, "password": password}
     sql |= {"sslmode": "verify-full", "sslrootcert": "/etc/holdfast/ca.crt"}
@@ -160,27 +160,27 @@ def holding(lab: RunningLab, host: str, to: str) -> Iterator[None]:
 
 
 def writing(lab: RunningLab, name: str) -> AbstractContextManager[list[Entry]]:
-    """An application that verifies the server, and connects anew all the time, writes; no operation of it fails."""
+    """Write from an application that verifies the server and reconnects constantly. No operation may fail."""
     service = PostgreSQL(lab)
-    # What a busy machine lets wait has not failed.
-    patient = {**service.prepare(APP, name)["connection"], "connect_timeout": 30, "tcp_user_timeout": 30000}
-    return unharmed(service, {APP: {"connection": patient, "lifetime": LIFETIME}}, name)
+    # A delay on a busy machine is not a failure.
+    connection = {**service.prepare(APP, name)["connection"], "connect_timeout": 30, "tcp_user_timeout": 30000}
+    return unharmed(service, {APP: {"connection": connection, "lifetime": LIFETIME}}, name)
 
 
 def roots(lab: RunningLab) -> set[tuple[str, ...]]:
-    """What the files of trusted roots of all hosts hold: one set of roots when all hosts agree."""
+    """Return the distinct contents of the CA bundles on all hosts. There is one element if all hosts agree."""
     show = (
         'for f in /etc/holdfast/ca.crt /etc/holdfast/pki/*/ca.crt; do if [ -e "$f" ]; then cat "$f"; echo "#"; fi; done'
     )
-    found = set()
+    bundles = set()
     for host in lab.containers:
         for bundle in lab.run(host, show).split("#")[:-1]:
-            found.add(tuple(re.findall(r"BEGIN CERTIFICATE-----\n(.+?)-----END", bundle, re.DOTALL)))
-    return found
+            bundles.add(tuple(re.findall(r"BEGIN CERTIFICATE-----\n(.+?)-----END", bundle, re.DOTALL)))
+    return bundles
 
 
 def assert_whole(lab: RunningLab) -> None:
-    """The site works, a run of it changes nothing, one root is trusted, and nothing of a rotation is left."""
+    """Assert that the site is healthy and converged, trusts one root, and has no leftovers from a rotation."""
     verified = lab.play(ROOT / "playbooks/verify.yml")
     assert verified.returncode == 0, verified.stdout[-3000:]
     again = lab.play(ROOT / "playbooks/site.yml", "--check")
@@ -212,9 +212,9 @@ def test_another_ca_while_the_application_writes(lab: RunningLab, capsys: pytest
     before = held(lab)
     old = before["root_certificate"].current
     with writing(lab, "rotation-ca"):
-        begun = time.monotonic()
+        started = time.monotonic()
         result = rotate(lab, "pki/ca")
-        seconds = time.monotonic() - begun
+        seconds = time.monotonic() - started
     assert result.returncode == 0, result.stdout[-3000:]
     after = held(lab)
     assert not {secret.current for secret in before.values()} & {secret.current for secret in after.values()}
@@ -226,7 +226,7 @@ def test_another_ca_while_the_application_writes(lab: RunningLab, capsys: pytest
     )
     assert "verify error" in refused
     with capsys.disabled():
-        print(f"\na rotation of the CA took {seconds:.1f} s")
+        print(f"\nthe CA rotation took {seconds:.1f} s")
 
 
 @pytest.mark.full
@@ -269,7 +269,7 @@ def test_an_abort_goes_back(lab: RunningLab, point: str) -> None:
 
 @pytest.mark.full
 def test_other_keys_between_services_and_backup_stores(lab: RunningLab) -> None:
-    """The run itself tries the new keys and the old ones, from every member at every store."""
+    """The run itself tests the new and the old keys, from every member against every backup store."""
     paths = ["etcd/backup_ssh", "postgresql/backup_ssh"]
     before = [lab.secret(path) for path in paths]
     result = rotate(lab, ",".join(paths))

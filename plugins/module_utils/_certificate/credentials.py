@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Credentials that a host's own programs use: a file of each, and a login with what it says."""
+"""Write the credential files of a host's applications, and test the credentials by logging in."""
 
 from __future__ import annotations
 
@@ -28,19 +28,19 @@ from ansible_collections.holdfast.platform.plugins.module_utils._host.run import
 if TYPE_CHECKING:
     from ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch.keys import Keys
 
-#: Units that have to know of a change, {unit: effect}, until they were told: a run may die in between.
+#: Pending reloads and restarts, as {unit: effect}. Kept on disk so that an interrupted run does not lose them.
 PENDING = Path("/var/lib/holdfast/credentials/pending.json")
-#: What a file's text may have: of a user, or of an API key.
+#: Placeholders allowed in a file's template, for a user and for an API key.
 USER, KEY = ("user", "password"), ("id", "api_key", "encoded")
 
 
 @dataclass(frozen=True)
 class Credential:
-    """One credential of one program of this host.
+    """One credential of one application on this host.
 
-    secret: its path, for messages. content: a text with $user and $password, else a JSON object of the two.
-    unit: what has to know of a change, and how: reload or restart; none when the program reads the file by itself.
-    api_key: the declaration of an API key that the program gets instead; key: its parts, which the file then has.
+    secret: the secret's path, for messages. content: a template with $user and $password; by default a JSON object.
+    unit, effect: the unit to reload or restart after a change; no unit if the application rereads the file itself.
+    api_key: the declaration of an API key to use instead of the password. key: that key's fields, written to the file.
     """
 
     secret: str
@@ -58,7 +58,7 @@ class Credential:
 
     @property
     def data(self) -> bytes:
-        """What the file holds."""
+        """The contents of the file."""
         values = {"user": self.user, "password": self.password} if self.api_key is None else self.key
         return (string.Template(self.content).substitute(values) if self.content else json.dumps(values)).encode() + (
             b"" if self.content.endswith("\n") else b"\n"
@@ -68,7 +68,7 @@ class Credential:
 _TEXT = {"type": "str", "default": ""}
 _NEEDED: dict[str, Any] = {"type": "str", "required": True}
 
-#: The options of one credential, as a module declares them.
+#: The argument spec of one credential.
 OPTIONS: dict[str, Any] = {
     "secret": {**_NEEDED, "no_log": False},
     "path": {"type": "path"},
@@ -101,32 +101,40 @@ OPTIONS: dict[str, Any] = {
 
 
 def parse(entries: Sequence[Mapping[str, Any]]) -> list[Credential]:
-    """Credentials out of a task's list that fits OPTIONS. Raises Failed that names entry, key and what is wrong."""
-    found: list[Credential] = []
+    """Parse a task's credential list, which matches OPTIONS. Raises Failed with the entry, key and cause."""
+    credentials: list[Credential] = []
     for number, entry in enumerate(entries):
         where, path = f"credentials[{number}]", Path(entry["path"] or "")
         if entry["path"] and not path.is_absolute():
-            raise Failed(f"{where}.path: '{path}' has to begin with /")
-        if entry["path"] and path in (other.path for other in found):
-            raise Failed(f"{where}.path: {path} is given twice; each needs a file of its own")
+            raise Failed(f"{where}.path: '{path}' must start with /")
+        if entry["path"] and path in (other.path for other in credentials):
+            raise Failed(f"{where}.path: {path} is listed twice; each credential needs its own file")
         login, parts = entry["login"], USER if entry["api_key"] is None else KEY
         try:
             text = string.Template(entry["content"]).substitute({part: f"\0{part}" for part in parts})
         except (KeyError, ValueError) as error:
-            may = ", ".join(f"${part}" for part in parts)
-            raise Failed(f"{where}.content: {error} has no value; it may hold {may}, and $$ for $") from None
+            allowed = ", ".join(f"${part}" for part in parts)
+            raise Failed(
+                f"{where}.content: {error} has no value; allowed are {allowed}, and $$ for a literal $"
+            ) from None
         if entry["api_key"] is not None:
             if not login or login["kind"] != "elasticsearch":
-                raise Failed(f"{where}.api_key: {entry['secret']} is no login at Elasticsearch, which alone gives keys")
+                raise Failed(
+                    f"{where}.api_key: {entry['secret']} is not an Elasticsearch login; "
+                    "only Elasticsearch issues API keys"
+                )
             if not entry["path"]:
-                raise Failed(f"{where}.path: is missing; a key is in its file alone")
-            if not re.fullmatch(r"(\d+[dhms])?", end := entry["api_key"]["expiration"]):
-                raise Failed(f"{where}.api_key.expiration: '{end}' is no time; right would be 90d, with d, h, m or s")
+                raise Failed(f"{where}.path: is missing; an API key is stored only in its file")
+            if not re.fullmatch(r"(\d+[dhms])?", expiration := entry["api_key"]["expiration"]):
+                raise Failed(
+                    f"{where}.api_key.expiration: '{expiration}' is not a duration; "
+                    "use a value such as 90d, with d, h, m or s"
+                )
             if entry["content"] and "\0encoded" not in text:
-                raise Failed(f"{where}.content: has to hold $encoded; a key is in its file alone")
+                raise Failed(f"{where}.content: must contain $encoded; an API key is stored only in its file")
         if login and login["kind"] not in logins.KINDS:
-            raise Failed(f"{where}.login.kind: '{login['kind']}' is none of {', '.join(logins.KINDS)}")
-        found.append(
+            raise Failed(f"{where}.login.kind: '{login['kind']}' is not one of {', '.join(logins.KINDS)}")
+        credentials.append(
             Credential(
                 **{
                     key: entry[key]
@@ -137,13 +145,14 @@ def parse(entries: Sequence[Mapping[str, Any]]) -> list[Credential]:
                 login=Login(**{**login, "hosts": tuple(login["hosts"])}) if login else None,
             )
         )
-    return found
+    return credentials
 
 
 def present(credentials: Sequence[Credential], *, check: bool) -> tuple[bool, list[Credential]]:
-    """Lay the files down, and tell the units that read them. Returns whether anything changed, and whose files did.
+    """Write the credential files, and reload or restart the units that read them.
 
-    Raises Failed; a key that can't be had keeps no other program from its file.
+    Returns whether anything changed, and the credentials whose files changed. Raises Failed; a failure to get one API
+    key does not prevent the other files from being written.
     """
     with _alone(check=check):
         return _present(credentials, check=check)
@@ -151,7 +160,7 @@ def present(credentials: Sequence[Credential], *, check: bool) -> tuple[bool, li
 
 @contextlib.contextmanager
 def _alone(*, check: bool) -> Iterator[None]:
-    """Keep a second run out, which would take our new keys for old ones; the lock goes with the process."""
+    """Lock out a concurrent run, which would mistake our new keys for old ones. Process exit releases the lock."""
     if check:
         yield
         return
@@ -169,17 +178,17 @@ def _present(credentials: Sequence[Credential], *, check: bool) -> tuple[bool, l
     for credential in credentials:
         keys = _keys(credential, check=check)
         try:
-            key, told = keys.get() if keys else ({}, False)
+            key, key_changed = keys.get() if keys else ({}, False)
         except Failed as failure:
             problems.append(f"{credential.secret}: {failure}")
             continue
         ready.append(replace(credential, key=key))
-        changed |= told
+        changed |= key_changed
         if keys and key["id"]:
             used.append((keys, key["id"]))
     written = write(ready, check=check)
     changed |= tell(check=check) or bool(written)
-    for keys, identity in used:  # from now on nobody is given a key of before
+    for keys, identity in used:  # the previous keys are no longer in any file
         changed |= keys.leave(identity)
     if problems:
         raise Failed("; ".join(problems))
@@ -187,28 +196,26 @@ def _present(credentials: Sequence[Credential], *, check: bool) -> tuple[bool, l
 
 
 def _keys(credential: Credential, *, check: bool = True) -> Keys | None:
-    """The API keys of a credential's file; None when it has a password."""
+    """Return the API key manager for a credential's file, or None if the credential uses a password."""
     if credential.api_key is None or credential.login is None:
         return None
-    # A host compiles whatever is imported.
+    # Imported lazily, because the host compiles every module that is imported.
     from ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch import client, keys  # noqa: PLC0415
 
     login = credential.login
-    asked = client.Client(
-        {host: login.url(host) for host in login.hosts}, login.ca, credential.user, credential.password
-    )
-    return keys.Keys(asked, credential.path, credential.api_key, check=check)
+    api = client.Client({host: login.url(host) for host in login.hosts}, login.ca, credential.user, credential.password)
+    return keys.Keys(api, credential.path, credential.api_key, check=check)
 
 
 def write(credentials: Sequence[Credential], *, check: bool) -> list[Credential]:
-    """Write the files that are not as they should be; return their credentials. Raises Failed.
+    """Write the files that differ and return their credentials. Raises Failed.
 
-    A file is replaced as a whole, so that a program never reads half of it, and is never readable by others.
+    Each file is replaced atomically, so an application never reads a partial file. Only its owner can ever read it.
     """
     changed = []
     for credential in credentials:
         if not credential.path.name:
-            raise Failed(f"{credential.secret}: path is missing; a credential that is laid down needs a file")
+            raise Failed(f"{credential.secret}: path is missing; it is required to write a credential file")
         try:
             uid, gid = _ids(credential, check=check)
             if _same(credential, uid, gid):
@@ -217,7 +224,7 @@ def write(credentials: Sequence[Credential], *, check: bool) -> list[Credential]
                 _note(credential)
                 _replace(credential, uid, gid)
         except OSError as error:
-            raise Failed(f"{credential.path}: can't be written: {error.strerror}; it is as it was") from error
+            raise Failed(f"{credential.path}: cannot be written: {error.strerror}; the file is unchanged") from error
         changed.append(credential)
     return changed
 
@@ -226,9 +233,9 @@ def _ids(credential: Credential, *, check: bool) -> tuple[int, int]:
     try:
         return pwd.getpwnam(credential.owner).pw_uid, grp.getgrnam(credential.group).gr_gid
     except KeyError as error:
-        if check:  # an earlier step of the same run may make the user
+        if check:  # an earlier task of the same run may create the user
             return -1, -1
-        raise Failed(f"{credential.path}: {error.args[0]} on this host; owner and group have to exist") from None
+        raise Failed(f"{credential.path}: {error.args[0]} on this host; the owner and group must exist") from None
 
 
 def _same(credential: Credential, uid: int, gid: int) -> bool:
@@ -259,7 +266,7 @@ def _replace(credential: Credential, uid: int, gid: int) -> None:
 
 
 def untold(credentials: Sequence[Credential]) -> list[str]:
-    """The units that are not on this host: nobody could tell them of a new password."""
+    """Return the units that do not exist on this host, and so cannot be notified of a new password."""
     return _absent({credential.unit for credential in credentials if credential.unit})
 
 
@@ -276,16 +283,16 @@ def _pending() -> dict[str, str]:
 
 
 def _note(credential: Credential) -> None:
-    """Write down that a unit has to be told, before its file changes."""
+    """Record the unit's pending reload or restart. Call this before its file changes."""
     effects = _pending()
     if credential.unit and effects.get(credential.unit) != "restart":
         durable.write(PENDING, json.dumps({**effects, credential.unit: credential.effect}))
 
 
 def tell(*, check: bool) -> bool:
-    """Reload or restart the units that read what has changed. Returns whether there were any.
+    """Reload or restart the units whose files changed, and return whether there were any.
 
-    One that does not run, or that a later service of the run installs, reads its file when it starts.
+    A unit that is stopped, or is installed later in the run, reads its file when it starts.
     """
     effects = _pending()
     if effects and not check:
@@ -298,29 +305,31 @@ def tell(*, check: bool) -> bool:
 
 
 def accepted(credential: Credential) -> str:
-    """Why the service does not take the credential; empty when it does, or nobody can be asked.
+    """Return why the service rejects the credential; empty if it is accepted or there is no server to test.
 
-    As a client would, it goes on to the next host when one does not answer; one that answers may not refuse it.
+    Like a client, this skips hosts that do not respond. No host that responds may reject the credential.
     """
     if credential.login and (keys := _keys(credential)):
         if not (key := keys.held()):
-            return f"{credential.path} has no API key: run the site"
+            return f"{credential.path} has no API key: deploy the site"
         login = replace(credential.login, kind=f"{credential.login.kind}_key")
         credential = replace(credential, user=key["id"], password=key["encoded"], login=login)
-    answers = [(*_try(credential, login, host), host) for login, host in _servers(credential)]
-    if any(status == "in" for status, _, _ in answers):
-        answers = [answer for answer in answers if answer[0] == "refused"]
-    return "; ".join(dict.fromkeys(answer for _, answer, _ in answers))
+    results = [(*_try(credential, login, host), host) for login, host in _servers(credential)]
+    if any(status == "in" for status, _, _ in results):
+        results = [result for result in results if result[0] == "refused"]
+    return "; ".join(dict.fromkeys(result for _, result, _ in results))
 
 
 def refused(credential: Credential) -> str:
-    """Why it is not proved that the service refuses the credential; empty when every host does that answers."""
-    answers = [(*_try(credential, login, host), host) for login, host in _servers(credential)]
-    if inside := [host for status, _, host in answers if status == "in"]:
-        return f"{', '.join(inside)}: {credential.user} still gets in with the old value of {credential.secret}"
-    if any(status == "refused" for status, _, _ in answers):
+    """Return why the credential is not confirmed as rejected; empty if every host that responds rejects it."""
+    results = [(*_try(credential, login, host), host) for login, host in _servers(credential)]
+    if accepting_hosts := [host for status, _, host in results if status == "in"]:
+        return (
+            f"{', '.join(accepting_hosts)}: {credential.user} still logs in with the old value of {credential.secret}"
+        )
+    if any(status == "refused" for status, _, _ in results):
         return ""
-    return "; ".join(answer for _, answer, _ in answers)
+    return "; ".join(result for _, result, _ in results)
 
 
 def _servers(credential: Credential) -> list[tuple[Login, str]]:
@@ -328,7 +337,7 @@ def _servers(credential: Credential) -> list[tuple[Login, str]]:
 
 
 def _try(credential: Credential, login: Login, host: str) -> tuple[str, str]:
-    """Log in at one host: 'in', 'refused' or 'unknown', and what was wrong."""
+    """Log in to one host and return the status ('in', 'refused' or 'unknown') and the error."""
     try:
         logins.get(login.kind)(login, host, credential.user, credential.password)
     except Refused as refusal:

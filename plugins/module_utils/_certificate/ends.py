@@ -1,9 +1,10 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""When the certificates of a host end, as a file of metrics. A program of its own on hosts, so it imports no neighbour.
+"""Write the expiry times of a host's certificates to a metrics file.
 
-Arguments: the file to write, and the directory that has a directory of certificates for each service.
+This runs on hosts as a standalone script, so it imports nothing from the collection.
+Arguments: the output file, and the directory that contains one certificate directory per service.
 """
 
 from __future__ import annotations
@@ -15,17 +16,17 @@ from pathlib import Path
 
 
 def end(certificate: Path) -> float:
-    """Return when a certificate ends, in seconds since 1970. Raises ValueError when it can't be read."""
+    """Return a certificate's expiry time as a Unix timestamp. Raises ValueError if it cannot be read."""
     argv = ["openssl", "x509", "-noout", "-enddate", "-in", str(certificate)]
-    done = subprocess.run(argv, stdin=subprocess.DEVNULL, capture_output=True, text=True, check=False)
-    name, _, date = done.stdout.strip().partition("=")
-    if done.returncode or name != "notAfter":
-        raise ValueError(f"{certificate}: {done.stderr.strip()}")
+    result = subprocess.run(argv, stdin=subprocess.DEVNULL, capture_output=True, text=True, check=False)
+    name, _, date = result.stdout.strip().partition("=")
+    if result.returncode or name != "notAfter":
+        raise ValueError(f"{certificate}: {result.stderr.strip()}")
     return ssl.cert_time_to_seconds(date)
 
 
 def metrics(directory: Path) -> tuple[str, list[str]]:
-    """Return the metrics, and what could not be read. Authorities (`ca.crt`) are left out."""
+    """Return the metrics and any read errors. CA certificates (`ca.crt`) are skipped."""
     lines = [
         "# HELP holdfast_certificate_end_seconds When a certificate ends.",
         "# TYPE holdfast_certificate_end_seconds gauge",
@@ -42,7 +43,7 @@ def metrics(directory: Path) -> tuple[str, list[str]]:
 
 
 def main(file: str, directory: str) -> int:
-    """Write the file, whole or not at all."""
+    """Write the metrics file atomically."""
     text, problems = metrics(Path(directory))
     path = Path(file)
     path.parent.mkdir(parents=True, exist_ok=True)

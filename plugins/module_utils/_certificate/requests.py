@@ -1,10 +1,10 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The host's half of certificates: keys are made here and stay here; requests go out, chains come in.
+"""Host side of certificate management: generate keys and CSRs, and install chains. Keys never leave the host.
 
-Every file is written beside its place and renamed, under a lock on the directory. A temporary file has a fixed name,
-so that what a killed call left is overwritten by the next one.
+Every file is written next to its destination and renamed, under a lock on the directory. Temporary files have fixed
+names, so the next call overwrites anything that a killed call left behind.
 """
 
 from __future__ import annotations
@@ -24,13 +24,13 @@ from ansible_collections.holdfast.platform.plugins.module_utils._bundle import s
 from ansible_collections.holdfast.platform.plugins.module_utils._bundle.plan import Refused, merge_effects
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed, run
 
-# All that `openssl req` needs: the controller takes only the key from a request.
+# Minimal configuration for `openssl req`: the controller uses only the public key of a CSR.
 _REQUEST = "[req]\ndistinguished_name = dn\nprompt = no\n[dn]\nCN = holdfast\n"
 
 
 @dataclass(frozen=True)
 class Slot:
-    """One certificate's place: `<name>.key` for its owner alone, `<name>.crt` for everybody."""
+    """The files of one certificate: `<name>.key`, readable only by its owner, and the world-readable `<name>.crt`."""
 
     name: str
     owner: str
@@ -39,13 +39,13 @@ class Slot:
 
 @dataclass(frozen=True)
 class Task:
-    """What one call shall do.
+    """The input of one module call.
 
-    authority: PEM of the trusted roots for `ca.crt`, or None when the site has none yet (check mode only).
-    chains: PEM to install by name; empty in the first call of a run.
-    bundle, effects: what has to happen to units ({unit: reload|restart}) that hold the old files, and the bundle with
-    which it waits. trust_effects: what has to happen besides when `ca.crt` changes.
-    deferred: the chains whose names change. The bundle installs them when it has accepted the new configuration.
+    authority: PEM of the trusted roots for `ca.crt`, or None if the site has no CA yet (check mode only).
+    chains: PEM chains to install, by name; empty in the first call of a run.
+    bundle, effects: the actions ({unit: reload|restart}) for units that have loaded the old files, and the bundle that
+    queues them. trust_effects: additional actions when `ca.crt` changes.
+    deferred: the chains whose names change. The bundle installs them after it has validated the new configuration.
     """
 
     directory: Path
@@ -59,7 +59,7 @@ class Task:
 
     @classmethod
     def of(cls, directory: str, payload: Mapping[str, Any]) -> Task:
-        """Read what the controller sent."""
+        """Parse the controller's payload."""
         slots = tuple(
             Slot(name, slot["owner"], slot["group"]) for name, slot in sorted(payload["certificates"].items())
         )
@@ -76,25 +76,25 @@ class Task:
 
     @property
     def rests_on(self) -> list[str]:
-        """The paths that the answer "nothing to do" rests on. See `_host/settled`."""
+        """The paths that a cached "unchanged" result depends on. See `_host/settled`."""
         names = ["ca.crt", *(f"{slot.name}.{kind}" for slot in self.slots for kind in ("key", "crt"))]
         deferred = bundle_store.ROOT / self.bundle / "deferred.json"
         return [str(self.directory), *(str(self.directory / name) for name in names), str(deferred)]
 
     @property
     def due(self) -> Mapping[str, str]:
-        """The effects of this call: of a chain, and of other trusted roots. A new key is always followed by a chain."""
+        """The effects of this call, due to a new chain or changed roots. A new key is always followed by a chain."""
         trust = self.authority is not None and _read(self.directory / "ca.crt") != self.authority
         effects = self.effects if self.chains or trust else {}
         return merge_effects(effects, self.trust_effects) if trust else effects
 
 
 def converge(task: Task, *, check: bool) -> dict[str, Any]:
-    """Bring directory, keys, owners, modes and `ca.crt` into order, install chains, and report what is there.
+    """Converge the directory, keys, owners, modes and `ca.crt`, install chains, and report the current state.
 
-    Returns changed, paths (what was or would be changed) and for every certificate `request` (PEM, None when check
-    mode has no key to sign it with) and `chain` (PEM or None). Raises Failed before anything was changed when an
-    owner is unknown.
+    Returns changed, paths (those that changed or would change) and, for every certificate, `request` (PEM, or None in
+    check mode if there is no key to sign it with) and `chain` (PEM or None). Raises Failed before making any change if
+    an owner does not exist.
     """
     owners = {slot.name: _identity(slot, check) for slot in task.slots}
     paths: list[str] = []
@@ -114,19 +114,17 @@ def converge(task: Task, *, check: bool) -> dict[str, Any]:
             key, certificate = task.directory / f"{slot.name}.key", task.directory / f"{slot.name}.crt"
             request = _request(key)
             if request is None and slot.name in task.chains:
-                # The chain was made for the key of a moment ago: a new key beside it would fit nothing.
-                raise Failed(
-                    f"{key}: is gone or can't be used any more, since its certificate was asked for; run again"
-                )
+                # The chain was issued for the key that existed a moment ago and would not match a new key.
+                raise Failed(f"{key}: was removed or became unusable after its certificate was requested; run again")
             if request is None:
                 paths.append(str(key))
                 if not check:
-                    # Its certificate goes first: a run that dies here leaves none, and never one of another key.
+                    # Delete the certificate first, so that an interrupted run never leaves a mismatched pair.
                     certificate.unlink(missing_ok=True)
                     _make_key(key, owners[slot.name])
                     request = _request(key)
                     if request is None:
-                        raise Failed(f"{key}: openssl can't use the key that it has just made")
+                        raise Failed(f"{key}: openssl cannot use the key that it just generated")
             elif _set_access(key, owners[slot.name], 0o600, check):
                 paths.append(str(key))
             if slot.name in task.chains:
@@ -138,9 +136,10 @@ def converge(task: Task, *, check: bool) -> dict[str, Any]:
 
 
 def _defer(task: Task) -> tuple[Task, list[str]]:
-    """Hand the deferred chains to the bundle, and drop those that an earlier, refused run left there.
+    """Pass the deferred chains to the bundle, and drop those left by an earlier run that failed validation.
 
-    Returns the task without them, and their paths. A bundle that was never applied has no configuration to protect.
+    Returns the task without those chains, and their paths. A bundle that was never applied has no configuration to
+    protect.
     """
     store = bundle_store.Store(task.bundle, bundle_store.ROOT)
     if not (task.bundle and store.current() and (task.deferred or store.deferred())):
@@ -153,13 +152,15 @@ def _defer(task: Task) -> tuple[Task, list[str]]:
             store.write_deferred({**others, **new})
     except Refused as error:
         raise Failed(str(error)) from error
-    return replace(task, chains={name: one for name, one in task.chains.items() if name not in task.deferred}), [*new]
+    return replace(task, chains={name: chain for name, chain in task.chains.items() if name not in task.deferred}), [
+        *new
+    ]
 
 
 def _note_effects(task: Task) -> None:
-    """Leave the effects with the bundle, before a file changes: a run that dies afterwards loses none.
+    """Queue the effects in the bundle before any file changes, so that an interrupted run does not lose them.
 
-    A bundle that was never applied has no unit running with the old files.
+    If the bundle was never applied, no unit is running with the old files.
     """
     root = bundle_store.ROOT
     store = bundle_store.Store(task.bundle, root)
@@ -172,20 +173,20 @@ def _note_effects(task: Task) -> None:
 
 
 def _identity(slot: Slot, check: bool) -> tuple[int, int] | None:
-    """User and group number of the key's owner; None in check mode when they are not there yet."""
+    """Return the UID and GID of the key's owner, or None in check mode if they do not exist yet."""
     try:
         return pwd.getpwnam(slot.owner).pw_uid, grp.getgrnam(slot.group).gr_gid
     except KeyError as error:
         if check:
             return None
         raise Failed(
-            f"certificate {slot.name}: the key belongs to {slot.owner}:{slot.group}, and this host has no such user or "
-            "group; install the package that makes them first, or correct owner and group in the descriptor"
+            f"certificate {slot.name}: the key belongs to {slot.owner}:{slot.group}, but this host has no such user or "
+            "group; first install the package that creates them, or correct owner and group in the descriptor"
         ) from error
 
 
 def _make_directory(path: Path) -> None:
-    """Make the directory and its parents: root's, readable by all, for the keys in it are closed by themselves."""
+    """Create the directory and its parents, root-owned and world-readable. The keys have their own permissions."""
     for directory in [*reversed(path.parents), path]:
         with contextlib.suppress(FileExistsError):
             directory.mkdir(mode=0o755)
@@ -194,7 +195,7 @@ def _make_directory(path: Path) -> None:
 
 @contextlib.contextmanager
 def _alone(directory: Path, check: bool) -> Iterator[None]:
-    """Keep a second call out of the directory; the lock goes with the process."""
+    """Lock the directory against concurrent calls. Process exit releases the lock."""
     if check and not directory.is_dir():
         yield
         return
@@ -207,20 +208,20 @@ def _alone(directory: Path, check: bool) -> Iterator[None]:
 
 
 def _request(key: Path) -> str | None:
-    """A request signed with the key; None when there is no key or openssl can't use it."""
+    """Return a CSR signed with the key, or None if the key is missing or openssl cannot use it."""
     if not _is_file(key):
         return None
-    done = run(
+    result = run(
         ["openssl", "req", "-new", "-sha256", "-key", str(key), "-passin", "pass:", "-config", "/dev/stdin"],
         check=False,
         stdin=_REQUEST,
         timeout=60,
     )
-    return done.out if done.status == 0 else None
+    return result.out if result.status == 0 else None
 
 
 def _make_key(key: Path, owner: tuple[int, int] | None) -> None:
-    """Make a P-256 key. openssl writes it into a file that is closed to others from the start."""
+    """Generate a P-256 key. The file has mode 0600 before openssl writes to it."""
     temporary = _temporary(key)
     temporary.unlink(missing_ok=True)
     os.close(os.open(temporary, os.O_WRONLY | os.O_CREAT | os.O_EXCL, 0o600))
@@ -233,7 +234,7 @@ def _make_key(key: Path, owner: tuple[int, int] | None) -> None:
 
 
 def _put(path: Path, text: str, check: bool) -> list[str]:
-    """Have the text at path, root's and readable by all. Returns the path when that was or would be a change."""
+    """Ensure that a root-owned, world-readable file contains the text. Returns the path if that is a change."""
     if _is_file(path) and _read(path) == text:
         return [str(path)] if _set_access(path, (0, 0), 0o644, check) else []
     if not check:
@@ -252,7 +253,7 @@ def _temporary(path: Path) -> Path:
 
 
 def _settle(temporary: Path, path: Path) -> None:
-    """Rename a complete file to its place: on disk before it can be seen, and the name on disk before we go on."""
+    """Rename a complete file into place, syncing the contents before the rename and the directory after it."""
     _sync(temporary)
     temporary.replace(path)
     _sync(path.parent)
@@ -267,7 +268,7 @@ def _sync(path: Path) -> None:
 
 
 def _set_access(path: Path, owner: tuple[int, int] | None, mode: int, check: bool) -> bool:
-    """Give a file its owner and mode; whether that was or would be a change. An owner of None is not there yet."""
+    """Set a file's owner and mode, and return whether that is a change. owner is None if it does not exist yet."""
     status = path.lstat()
     same_owner = owner == (status.st_uid, status.st_gid)
     same_mode = stat.S_IMODE(status.st_mode) == mode
@@ -280,7 +281,7 @@ def _set_access(path: Path, owner: tuple[int, int] | None, mode: int, check: boo
 
 
 def _is_file(path: Path) -> bool:
-    """Whether a regular file is there. What else is in its place is replaced, a symbolic link too; not a directory."""
+    """Return whether the path is a regular file. Anything else but a directory gets replaced, including a symlink."""
     try:
         return stat.S_ISREG(path.lstat().st_mode)
     except FileNotFoundError:
@@ -288,5 +289,5 @@ def _is_file(path: Path) -> bool:
 
 
 def _read(path: Path) -> str | None:
-    """The text of a file, None when it is missing. Bytes that are no text come as something that is no certificate."""
+    """Return a file's text, or None if it is missing. Undecodable bytes are replaced, which invalidates the PEM."""
     return path.read_text(errors="replace") if _is_file(path) else None

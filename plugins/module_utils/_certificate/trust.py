@@ -1,10 +1,10 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Whom a host trusts, and what it serves: tried with certificates made for it, against its files and its ports.
+"""Test which CAs a host trusts and which certificates it serves, using probe certificates against files and ports.
 
-A file says what a program will trust when it reads it again; only a handshake says what a program trusts now. So each
-question is put to both.
+A file shows what a service will trust after it reloads; only a handshake shows what it trusts now. Every check
+therefore covers both.
 """
 
 from __future__ import annotations
@@ -24,13 +24,13 @@ from ansible_collections.holdfast.platform.plugins.module_utils._postgresql.logi
 
 BASE = Path("/etc/holdfast")
 
-# ssl.VERIFY_X509_PARTIAL_CHAIN, which has a name from Python 3.10 on: a trusted intermediate is enough.
+# ssl.VERIFY_X509_PARTIAL_CHAIN, named only since Python 3.10: a trusted intermediate is sufficient.
 _PARTIAL_CHAIN = 0x80000
 
 
 @dataclass(frozen=True)
 class Port:
-    """A port of this host that speaks TLS, at once or after SSLRequest."""
+    """A TLS port of this host. TLS starts immediately or after an SSLRequest."""
 
     name: str
     address: str
@@ -39,10 +39,10 @@ class Port:
 
 @dataclass(frozen=True)
 class Question:
-    """What is asked of a host.
+    """The input of a trust check.
 
-    probes: PEM of certificate, intermediate and key by name: `probe`, which the question is about; `current`, of the CA
-    that signs today; `stranger`, of no CA that anybody knows. issuer: the intermediate of today.
+    probes: PEM certificate, intermediate and key, by name: `probe`, from the CA under test; `current`, from the current
+    CA; `stranger`, from an unknown CA. issuer: the current intermediate.
     """
 
     ports: Sequence[Port]
@@ -51,90 +51,91 @@ class Question:
 
     @classmethod
     def of(cls, payload: Mapping[str, Any]) -> Question:
-        """Read what the controller sent."""
+        """Parse the controller's payload."""
         return cls(tuple(Port(**port) for port in payload["ports"]), payload["probes"], payload["issuer"])
 
 
-def accepted(question: Question, seconds: float = 30, base: Path = BASE) -> list[str]:
-    """Why the probe is not trusted everywhere on this host; empty when it is.
+def accepted(request: Question, seconds: float = 30, base: Path = BASE) -> list[str]:
+    """Return the files and ports of this host that do not trust the probe; empty if all of them do.
 
-    All three questions are asked again for that many seconds: a unit that has just been told may take a moment.
+    All three checks retry for up to `seconds`, because a unit that was just reloaded may need a moment.
     """
 
-    def look(files: Mapping[str, Path]) -> list[str]:
+    def find_problems(files: Mapping[str, Path]) -> list[str]:
         problems = [
             f"{bundle}: does not trust the new CA"
-            + ("" if bundle.parent == base else f"; delete {bundle.parent} if that service has left this host")
+            + ("" if bundle.parent == base else f"; delete {bundle.parent} if that service was removed from this host")
             for bundle in bundles(base)
             if not trusts(bundle, files["probe"])
         ]
         return problems + [
-            f"{port.name}: does not take a certificate of the new CA: {reason}"
-            for port in question.ports
+            f"{port.name}: does not accept a certificate from the new CA: {reason}"
+            for port in request.ports
             for reason in [handshake(port, files["probe"])]
             if reason
         ]
 
-    return _asked(question, look, seconds)
+    return _asked(request, find_problems, seconds)
 
 
-def served(question: Question, seconds: float = 30, base: Path = BASE) -> list[str]:
-    """What on this host is still a certificate of another CA than the one that signs today, in files and on ports."""
+def served(request: Question, seconds: float = 30, base: Path = BASE) -> list[str]:
+    """Return the files and ports of this host that still have a certificate from a CA other than the current one."""
 
-    def look(files: Mapping[str, Path]) -> list[str]:
+    def find_problems(files: Mapping[str, Path]) -> list[str]:
         problems = [
-            f"{leaf}: is of another CA, and no service renews it; delete it when nobody needs it"
+            f"{leaf}: was issued by another CA, and no service renews it; delete it if it is no longer needed"
             for leaf in leaves(base)
             if not _verified(["-partial_chain", "-trusted", str(files["issuer"])], leaf)
         ]
         return problems + [
             f"{port.name}: {reason}"
-            for port in question.ports
-            for reason in [handshake(port, files["current"], question.issuer)]
+            for port in request.ports
+            for reason in [handshake(port, files["current"], request.issuer)]
             if reason
         ]
 
-    return _asked(question, look, seconds)
+    return _asked(request, find_problems, seconds)
 
 
 def refused(question: Question, seconds: float = 30, base: Path = BASE) -> list[str]:
-    """Where the probe is still trusted on this host; empty when nowhere.
+    """Return the files and ports of this host that still trust the probe; empty if none do.
 
-    A port that takes a stranger's certificate looks at none. One that takes none at all is a problem of its own.
+    A port that accepts a certificate from an unknown CA does not verify clients. A port that rejects even the current
+    CA is reported separately.
     """
 
-    def look(files: Mapping[str, Path]) -> list[str]:
+    def find_problems(files: Mapping[str, Path]) -> list[str]:
         problems = [f"{bundle}: still trusts the old CA" for bundle in bundles(base) if trusts(bundle, files["probe"])]
         for port in question.ports:
             if reason := handshake(port, files["current"]):
-                problems.append(f"{port.name}: does not take a certificate of today's CA: {reason}")
+                problems.append(f"{port.name}: does not accept a certificate from the current CA: {reason}")
             elif handshake(port, files["stranger"]) and not handshake(port, files["probe"]):
-                problems.append(f"{port.name}: still takes a certificate of the old CA")
+                problems.append(f"{port.name}: still accepts a certificate from the old CA")
         return problems
 
-    return _asked(question, look, seconds)
+    return _asked(question, find_problems, seconds)
 
 
 def bundles(base: Path) -> list[Path]:
-    """The files of trusted roots."""
+    """Return the paths of the CA bundles."""
     return [base / "ca.crt", *sorted(base.glob("pki/*/ca.crt"))]
 
 
 def leaves(base: Path) -> list[Path]:
-    """The files of certificates."""
+    """Return the paths of the leaf certificates."""
     return sorted(path for path in base.glob("pki/*/*.crt") if path.name != "ca.crt")
 
 
 def trusts(bundle: Path, chain: Path) -> bool:
-    """Whether a file of roots is enough to verify a chain. One that is missing trusts nobody."""
+    """Return whether a CA bundle verifies a chain. A missing bundle verifies nothing."""
     return bundle.is_file() and _verified(["-CAfile", str(bundle), "-untrusted", str(chain)], chain)
 
 
 def handshake(port: Port, client: Path, issuer: str = "", timeout: float = 5) -> str:
-    """Offer a client's certificate to a port and let the handshake come to its end. Returns why it failed, or nothing.
+    """Complete a TLS handshake with a client certificate. Returns the error, or an empty string on success.
 
-    issuer: PEM of the only CA whose certificate the port may serve; without it any will do. TLS 1.2: there a server
-    has judged the client's certificate when the handshake is over; with 1.3 its word comes later, or never.
+    issuer: PEM of the CA that must have issued the server's certificate; by default any CA is accepted. This uses TLS
+    1.2, where the server verifies the client during the handshake. With TLS 1.3 a rejection arrives later, or never.
     """
     context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
     context.check_hostname = False
@@ -146,21 +147,21 @@ def handshake(port: Port, client: Path, issuer: str = "", timeout: float = 5) ->
         context.verify_flags |= ssl.VerifyFlags(_PARTIAL_CHAIN)
         context.load_verify_locations(cadata=issuer)
     try:
-        for ask in (True, False):
+        for send_ssl_request in (True, False):
             with socket.create_connection((port.address, port.number), timeout) as plain:
-                if ask and not _offers_tls(plain):
+                if send_ssl_request and not _offers_tls(plain):
                     continue
                 with context.wrap_socket(plain):
                     return ""
     except ssl.SSLCertVerificationError as error:
-        return f"serves a certificate of another CA ({error.verify_message})"
+        return f"serves a certificate from another CA ({error.verify_message})"
     except OSError as error:
         return str(error)
     return ""
 
 
 def _offers_tls(plain: socket.socket) -> bool:
-    """Whether this is a server of PostgreSQL's protocol that offers TLS. Others take the question for rubbish."""
+    """Return whether the server speaks the PostgreSQL protocol and offers TLS. Other servers reject the request."""
     try:
         plain.sendall(SSL_REQUEST)
         return plain.recv(1) == b"S"
@@ -172,14 +173,14 @@ def _verified(options: Sequence[str], chain: Path) -> bool:
     return run(["openssl", "verify", "-no-CApath", "-no-CAstore", *options, str(chain)], check=False).status == 0
 
 
-def _asked(question: Question, look: Callable[[Mapping[str, Path]], list[str]], seconds: float) -> list[str]:
-    with _laid_down({**question.probes, "issuer": question.issuer}) as files:
-        return until(lambda: look(files), seconds, pause=1)
+def _asked(request: Question, find_problems: Callable[[Mapping[str, Path]], list[str]], seconds: float) -> list[str]:
+    with _laid_down({**request.probes, "issuer": request.issuer}) as files:
+        return until(lambda: find_problems(files), seconds, pause=1)
 
 
 @contextmanager
 def _laid_down(texts: Mapping[str, str]) -> Iterator[dict[str, Path]]:
-    """Files for programs that take no text, in a directory that only root can enter."""
+    """Write the strings to temporary files for tools that need a path, in a directory that only root can access."""
     with tempfile.TemporaryDirectory(prefix="holdfast-trust-") as directory:
         files = {name: Path(directory, f"{name}.pem") for name in texts}
         for name, file in files.items():

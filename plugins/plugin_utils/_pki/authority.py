@@ -1,10 +1,10 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The site's certificate authority, and the decision when a host's certificate has to be issued.
+"""The site's certificate authority, and the rules for when to issue a host certificate.
 
-No network, and no files but one that OpenSSL reads. Profiles follow RFC 5280; times are in UTC; keys and
-certificates are PEM text.
+This uses no network, and no files except one for OpenSSL to read. Profiles follow RFC 5280. Times are in UTC. Keys and
+certificates are PEM strings.
 """
 
 from __future__ import annotations
@@ -35,7 +35,7 @@ YEAR = timedelta(days=365)
 ROOT_LIFE = 10 * YEAR
 INTERMEDIATE_LIFE = 5 * YEAR
 
-# A host whose clock is a little behind the controller's accepts the certificate at once.
+# Lets a host whose clock is slightly behind the controller's accept the certificate immediately.
 BACKDATE = timedelta(minutes=5)
 
 USAGES = {"server": ExtendedKeyUsageOID.SERVER_AUTH, "client": ExtendedKeyUsageOID.CLIENT_AUTH}
@@ -44,20 +44,20 @@ USAGES = {"server": ExtendedKeyUsageOID.SERVER_AUTH, "client": ExtendedKeyUsageO
 MAX_COMMON_NAME = 64
 
 
-_LACKS, _SURPLUS = "lacks the names", "has names that are not wanted:"
+_LACKS, _SURPLUS = "lacks the names", "has unexpected names:"
 
-# Names that are in every certificate of a host.
+# Names included in every host certificate.
 LOCAL_NAMES = ("localhost", "127.0.0.1")
 
-# X509_V_FLAG_NO_CHECK_TIME, which has no name in Python: times are judged apart, with a better message.
+# X509_V_FLAG_NO_CHECK_TIME, which Python does not name. Validity is checked separately, with a better message.
 _NO_CHECK_TIME = 0x200000
 
-# What may sign. The CA that is made here has elliptic curve keys; one that a site brings may have RSA keys.
+# Supported signing keys. A generated CA has elliptic curve keys; a user-provided CA may have RSA keys.
 CaKey = ec.EllipticCurvePrivateKey | rsa.RSAPrivateKey
 
 
 class PkiError(Exception):
-    """Something about the CA or a request that a person has to put right; the text never holds a key."""
+    """A problem with the CA or a CSR that the operator must fix. The message never contains a key."""
 
 
 @dataclass(frozen=True)
@@ -70,10 +70,10 @@ class Pair:
 
 @dataclass(frozen=True)
 class Authority:
-    """What signs and what is trusted.
+    """The signing CA and the trusted roots.
 
-    intermediate: signs leaves. roots: PEM of every root that hosts trust, the one that signed the intermediate first;
-    more than one while the CA is being rotated.
+    intermediate: signs leaf certificates. roots: PEM of every root that hosts trust, starting with the intermediate's
+    issuer. There is more than one during a CA rotation.
     """
 
     intermediate: Pair
@@ -81,7 +81,7 @@ class Authority:
 
     @property
     def bundle(self) -> str:
-        """The trusted roots as one file, the oldest first: which of them signs is no change of it."""
+        """The trusted roots as one file, oldest first, so that switching the signing CA does not change the file."""
         if len(self.roots) == 1:
             return _with_newline(self.roots[0])
         ages = {root: _load(root, "root").not_valid_before_utc for root in self.roots}
@@ -90,10 +90,10 @@ class Authority:
 
 @dataclass(frozen=True)
 class Wanted:
-    """The certificate that a host should have.
+    """The desired certificate of a host.
 
-    names: DNS names and IP addresses, all of them subject alternative names. usage: `server`, `client` or both.
-    lifetime: how long a new one is valid.
+    names: the subject alternative names, both DNS names and IP addresses. usage: `server`, `client` or both.
+    lifetime: how long a new certificate is valid.
     """
 
     names: tuple[str, ...]
@@ -102,7 +102,7 @@ class Wanted:
 
 
 def make_root(site: str, now: datetime) -> Pair:
-    """A self-signed root for a site: P-384, one CA below it at most."""
+    """Create a site's self-signed root: P-384, with at most one CA below it."""
     key = ec.generate_private_key(ec.SECP384R1())
     name = _ca_name(site, "root")
     certificate = _ca(name, name, key.public_key(), key, path_length=1, now=now, end=now + ROOT_LIFE)
@@ -110,19 +110,19 @@ def make_root(site: str, now: datetime) -> Pair:
 
 
 def make_intermediate(site: str, root: Pair, now: datetime) -> Pair:
-    """An intermediate under the root: P-256, signs leaves only, ends no later than the root."""
+    """Create an intermediate: P-256, signs only leaf certificates, and expires no later than the root."""
     root_certificate, root_key = load_ca(root, "root")
     key = ec.generate_private_key(ec.SECP256R1())
-    end = min(now + INTERMEDIATE_LIFE, root_certificate.not_valid_after_utc)
+    not_after = min(now + INTERMEDIATE_LIFE, root_certificate.not_valid_after_utc)
     name = _ca_name(site, "intermediate")
-    certificate = _ca(name, root_certificate.subject, key.public_key(), root_key, path_length=0, now=now, end=end)
+    certificate = _ca(name, root_certificate.subject, key.public_key(), root_key, path_length=0, now=now, end=not_after)
     return Pair(certificate_pem(certificate), key_pem(key))
 
 
 def own_certificate(key: ec.EllipticCurvePrivateKey, now: datetime | None = None) -> str:
-    """A certificate that a key signs for itself, as the authority of one program: ten years, leaves only.
+    """Create a self-signed CA certificate for one application: valid for ten years, signs only leaf certificates.
 
-    Its name tells the key, so that two of them are never taken for one another.
+    The subject is derived from the key, so that two such CAs are never confused.
     """
     identifier = x509.SubjectKeyIdentifier.from_public_key(key.public_key()).digest.hex()
     name = x509.Name([x509.NameAttribute(NameOID.COMMON_NAME, f"ca-{identifier[:16]}")])
@@ -131,19 +131,19 @@ def own_certificate(key: ec.EllipticCurvePrivateKey, now: datetime | None = None
 
 
 def public_part(private: str) -> str:
-    """The public part (PEM, SPKI) of a private key in PEM. Raises PkiError when it is none."""
+    """Return the public key (PEM, SPKI) of a PEM private key. Raises PkiError if the value is not a key."""
     try:
         key = load_pem_private_key(private.encode(), None)
     except (ValueError, TypeError) as error:
-        raise PkiError(f"the value is no private key in PEM form: {error}") from error
+        raise PkiError(f"the value is not a PEM private key: {error}") from error
     return key.public_key().public_bytes(Encoding.PEM, PublicFormat.SubjectPublicKeyInfo).decode()
 
 
 def check_authority(authority: Authority, now: datetime, names: Sequence[str] = LOCAL_NAMES) -> None:
-    """Raise PkiError when the intermediate can't sign today, or clients and servers would refuse what it signs.
+    """Raise PkiError if the intermediate cannot sign now, or clients and servers would reject its certificates.
 
-    names: what a certificate has to hold. A CA of somebody's own may be limited to other names, to fewer levels or to
-    other uses.
+    names: the names that a certificate must contain. A user-provided CA may have name, path length or usage
+    constraints.
     """
     intermediate, _ = load_ca(authority.intermediate, "intermediate")
     root = _load(authority.roots[0], "root")
@@ -155,35 +155,35 @@ def check_authority(authority: Authority, now: datetime, names: Sequence[str] = 
         if not certificate.not_valid_before_utc <= now < certificate.not_valid_after_utc:
             raise PkiError(
                 f"pki/{name}_certificate: is valid from {certificate.not_valid_before_utc:%Y-%m-%d} to "
-                f"{certificate.not_valid_after_utc:%Y-%m-%d}, and now is {now:%Y-%m-%d %H:%M} UTC"
+                f"{certificate.not_valid_after_utc:%Y-%m-%d}, but the current time is {now:%Y-%m-%d %H:%M} UTC"
             )
     if reason := _refusal(probe(authority.intermediate, names, now, timedelta(minutes=15)), authority.roots[0]):
         raise PkiError(
-            f"pki/intermediate_certificate: what it signs for {', '.join(names)} is refused by servers and clients: "
-            f"{reason}. It has to be a CA for both, without limits that leave these names out"
+            f"pki/intermediate_certificate: servers and clients reject its certificates for {', '.join(names)}: "
+            f"{reason}. It must be a CA for both servers and clients, without constraints that exclude these names"
         )
 
 
 def _refusal(chain: str, root: str) -> str:
-    """Why OpenSSL refuses a certificate with its key, as a server's or a client's, or nothing."""
+    """Return why OpenSSL rejects a certificate and key for server or client use, or an empty string."""
     client, server = (ssl.SSLContext(side) for side in (ssl.PROTOCOL_TLS_CLIENT, ssl.PROTOCOL_TLS_SERVER))
     client.check_hostname = False
-    with tempfile.NamedTemporaryFile("w", encoding="ascii", prefix="holdfast-") as file:  # for nobody but its user
+    with tempfile.NamedTemporaryFile("w", encoding="ascii", prefix="holdfast-") as file:  # mode 0600
         file.write(chain)
         file.flush()
         for context in (client, server):
             context.load_cert_chain(file.name)
             context.load_verify_locations(cadata=root)
             context.verify_mode = ssl.CERT_REQUIRED
-            # Python's clients are strict from 3.13 on, and hosts have that.
+            # Python clients verify strictly since 3.13, which hosts run.
             context.verify_flags |= ssl.VERIFY_X509_STRICT | ssl.VerifyFlags(_NO_CHECK_TIME)
-    there, back = ssl.MemoryBIO(), ssl.MemoryBIO()
-    ends = [client.wrap_bio(back, there), server.wrap_bio(there, back, server_side=True)]
-    while ends:
-        for end in tuple(ends):
+    to_server, to_client = ssl.MemoryBIO(), ssl.MemoryBIO()
+    peers = [client.wrap_bio(to_client, to_server), server.wrap_bio(to_server, to_client, server_side=True)]
+    while peers:
+        for peer in tuple(peers):
             try:
-                end.do_handshake()
-                ends.remove(end)
+                peer.do_handshake()
+                peers.remove(peer)
             except ssl.SSLWantReadError:
                 continue
             except ssl.SSLError as error:
@@ -192,28 +192,28 @@ def _refusal(chain: str, root: str) -> str:
 
 
 def certificate_due(pem: str, now: datetime) -> bool:
-    """Whether two thirds of a certificate's life are over."""
+    """Return whether two thirds of a certificate's lifetime have passed."""
     certificate = _load(pem, "certificate")
     return now >= _renew_at(certificate)
 
 
 def needs_issue(chain: str | None, public_key: str, authority: Authority, wanted: Wanted, now: datetime) -> str | None:
-    """The reason why a host's certificate has to be issued, or None when what it has will do.
+    """Return why a host's certificate must be issued, or None if the existing one is acceptable.
 
-    chain: the host's file, leaf first, or None when it is missing. public_key: of the host's key, PEM (SPKI).
+    chain: the host's file, leaf first, or None if it is missing. public_key: the host's public key, PEM (SPKI).
     """
     if chain is None:
         return "missing"
     try:
-        leaf, *above = x509.load_pem_x509_certificates(chain.encode())
+        leaf, *issuers = x509.load_pem_x509_certificates(chain.encode())
         names, usage = _names_of(leaf), _usage_of(leaf)
     except (ValueError, x509.ExtensionNotFound):
         return "unreadable"
     if _public_pem(leaf) != public_key.strip():
-        return "made for another key"
-    if [certificate_pem(certificate) for certificate in above] != [
+        return "issued for another key"
+    if [certificate_pem(certificate) for certificate in issuers] != [
         _normal(authority.intermediate.certificate)
-    ] or not _issued(leaf, above[0]):
+    ] or not _issued(leaf, issuers[0]):
         return "issued by another CA"
     if now < leaf.not_valid_before_utc:
         return "not valid yet"
@@ -222,31 +222,31 @@ def needs_issue(chain: str | None, public_key: str, authority: Authority, wanted
     if reason := _difference(set(wanted.names), names):
         return reason
     if usage != set(wanted.usage):
-        return f"usage is {_listed(usage)}, wanted is {_listed(wanted.usage)}"
+        return f"usage is {_listed(usage)}, expected {_listed(wanted.usage)}"
     if leaf.not_valid_after_utc - leaf.not_valid_before_utc - BACKDATE > wanted.lifetime:
-        return "lives longer than wanted"
+        return "lifetime is longer than configured"
     if now >= _renew_at(leaf):
-        return "two thirds of its life are over"
+        return "two thirds of its lifetime have passed"
     return None
 
 
 def is_renaming(reason: str) -> bool:
-    """Whether a reason of `needs_issue` says that the certificate is still valid, but for other names."""
+    """Return whether a reason from `needs_issue` means that the certificate is still valid but has other names."""
     return reason.startswith((_LACKS, _SURPLUS))
 
 
 def sign(request: str, authority: Authority, wanted: Wanted, now: datetime) -> str:
-    """Issue a certificate for a request (PKCS #10) and return the chain: leaf, intermediate.
+    """Issue a certificate for a CSR (PKCS #10) and return the chain: leaf, intermediate.
 
-    Only the key of the request is used: a host can't ask for names. The leaf ends no later than the intermediate.
-    Raises PkiError when the request's own signature is wrong: who sent it doesn't hold the key.
+    Only the CSR's key is used, so a host cannot request names. The leaf expires no later than the intermediate.
+    Raises PkiError if the CSR's signature is invalid, which means that the sender does not hold the key.
     """
     intermediate, key = load_ca(authority.intermediate, "intermediate")
     try:
         csr = x509.load_pem_x509_csr(request.encode())
         valid = csr.is_signature_valid
     except ValueError as error:
-        raise PkiError(f"the host's certificate request can't be read: {error}") from error
+        raise PkiError(f"the host's certificate request cannot be read: {error}") from error
     if not valid:
         raise PkiError("the host's certificate request is not signed by its own key")
     start = now - BACKDATE
@@ -254,8 +254,8 @@ def sign(request: str, authority: Authority, wanted: Wanted, now: datetime) -> s
     public_key = csr.public_key()
     builder = (
         x509.CertificateBuilder()
-        # For people only: verification goes by the alternative names (RFC 9525), critical when there is no subject.
-        # Never a common name: services take it for the name of a user (etcd does, and refuses its own gateway then).
+        # The subject is informational. Verification uses the SANs (RFC 9525), which are critical if it is empty.
+        # Never set a common name: services treat it as a user name (etcd does, and then rejects its own gateway).
         .subject_name(x509.Name([x509.NameAttribute(NameOID.ORGANIZATIONAL_UNIT_NAME, name) for name in label]))
         .issuer_name(intermediate.subject)
         .public_key(public_key)
@@ -272,32 +272,32 @@ def sign(request: str, authority: Authority, wanted: Wanted, now: datetime) -> s
     return certificate_pem(builder.sign(key, hashes.SHA256())) + _normal(authority.intermediate.certificate)
 
 
-def probe(issuer: Pair, names: Sequence[str], now: datetime, life: timedelta) -> str:
-    """A certificate for server and client with its issuer's and its key, to try with: PEM, the leaf first."""
+def probe(issuer: Pair, names: Sequence[str], now: datetime, lifetime: timedelta) -> str:
+    """Return a probe certificate for server and client use, followed by its issuer and its key, all as PEM."""
     key = ec.generate_private_key(ec.SECP256R1())
     request = x509.CertificateSigningRequestBuilder().subject_name(x509.Name([])).sign(key, hashes.SHA256())
-    wanted = Wanted(tuple(names), tuple(USAGES), life)
-    return sign(_pem_request(request), Authority(issuer, ()), wanted, now) + key_pem(key)
+    desired = Wanted(tuple(names), tuple(USAGES), lifetime)
+    return sign(_pem_request(request), Authority(issuer, ()), desired, now) + key_pem(key)
 
 
 def request_public_key(request: str) -> str:
-    """The public key (PEM, SPKI) of a request. Raises PkiError when it can't be read."""
+    """Return the public key (PEM, SPKI) of a CSR. Raises PkiError if the CSR cannot be read."""
     try:
         return _public_pem(x509.load_pem_x509_csr(request.encode()))
     except ValueError as error:
-        raise PkiError(f"the host's certificate request can't be read: {error}") from error
+        raise PkiError(f"the host's certificate request cannot be read: {error}") from error
 
 
 def facts(chain: str) -> dict[str, str]:
-    """End of validity (ISO 8601, UTC) and serial number (hex) of a chain's leaf."""
+    """Return the expiry time (ISO 8601, UTC) and serial number (hex) of a chain's leaf."""
     leaf = x509.load_pem_x509_certificates(chain.encode())[0]
     return {"not_after": leaf.not_valid_after_utc.strftime("%Y-%m-%dT%H:%M:%SZ"), "serial": f"{leaf.serial_number:x}"}
 
 
 def host_names(hostname: str, domain: str | None, address: str | None, extra: Iterable[str] = ()) -> tuple[str, ...]:
-    """The alternative names of a member: full name, short name, extra names in the domain, address, localhost.
+    """Return a member's SANs: FQDN, short name, extra names in the domain, address and localhost.
 
-    hostname: as the inventory has it, short or full. The full name is the first, for it becomes the common name.
+    hostname: the inventory name, short or fully qualified. The FQDN comes first, because it is used in the subject.
     """
     own = [hostname] if is_address(hostname) else [full_name(hostname, domain), hostname.partition(".")[0]]
     extras = [str(_address(name) or full_name(name, domain)) for name in extra]
@@ -311,10 +311,10 @@ def _renew_at(certificate: x509.Certificate) -> datetime:
 
 
 def _difference(wanted: set[str], present: set[str]) -> str | None:
-    if lacking := wanted - present:
-        return f"{_LACKS} {_listed(lacking)}"
-    if surplus := present - wanted:
-        return f"{_SURPLUS} {_listed(surplus)}"
+    if missing := wanted - present:
+        return f"{_LACKS} {_listed(missing)}"
+    if unexpected := present - wanted:
+        return f"{_SURPLUS} {_listed(unexpected)}"
     return None
 
 
@@ -385,7 +385,7 @@ def _ca(
 def _authority_key_identifier(issuer: x509.Certificate) -> x509.AuthorityKeyIdentifier:
     try:
         identifier = issuer.extensions.get_extension_for_class(x509.SubjectKeyIdentifier).value
-    except x509.ExtensionNotFound as error:  # RFC 5280, section 4.2.1.2: a CA certificate has to have one
+    except x509.ExtensionNotFound as error:  # RFC 5280, section 4.2.1.2: required in a CA certificate
         raise PkiError("pki/intermediate_certificate: has no subject key identifier") from error
     return x509.AuthorityKeyIdentifier.from_issuer_subject_key_identifier(identifier)
 
@@ -410,25 +410,25 @@ def _load(pem: str, what: str) -> x509.Certificate:
     try:
         return x509.load_pem_x509_certificate(pem.encode())
     except ValueError as error:
-        raise PkiError(f"pki/{what}_certificate: can't be read as a certificate") from error
+        raise PkiError(f"pki/{what}_certificate: cannot be read as a certificate") from error
 
 
 def load_ca(pair: Pair, what: str) -> tuple[x509.Certificate, CaKey]:
-    """A CA's certificate and key. Raises PkiError with what is wrong with them."""
+    """Load a CA's certificate and key. Raises PkiError if they are invalid or do not match."""
     certificate = _load(pair.certificate, what)
     try:
         key = load_pem_private_key(pair.key.encode(), password=None)
     except (ValueError, TypeError) as error:
-        raise PkiError(f"pki/{what}_key: can't be read as a private key without a passphrase") from error
+        raise PkiError(f"pki/{what}_key: cannot be read as a private key without a passphrase") from error
     if not isinstance(key, ec.EllipticCurvePrivateKey | rsa.RSAPrivateKey):
-        raise PkiError(f"pki/{what}_key: has to be an elliptic curve or RSA key")
+        raise PkiError(f"pki/{what}_key: must be an elliptic curve or RSA key")
     if key.public_key() != certificate.public_key():
-        raise PkiError(f"pki/{what}_key: does not belong to pki/{what}_certificate")
+        raise PkiError(f"pki/{what}_key: does not match pki/{what}_certificate")
     return certificate, key
 
 
 def certificate_pem(certificate: x509.Certificate) -> str:
-    """A certificate as text."""
+    """Return a certificate as PEM."""
     return certificate.public_bytes(Encoding.PEM).decode()
 
 
@@ -445,7 +445,7 @@ def _with_newline(text: str) -> str:
 
 
 def key_pem(key: ec.EllipticCurvePrivateKey) -> str:
-    """A key as text, without a passphrase."""
+    """Return a key as PEM, without a passphrase."""
     return key.private_bytes(Encoding.PEM, PrivateFormat.PKCS8, NoEncryption()).decode()
 
 

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What certificates a host should have, from a descriptor's `certificates` and the host's variables. Pure."""
+"""Compute a host's desired certificates from a descriptor's `certificates` and the host's variables. No I/O."""
 
 from __future__ import annotations
 
@@ -19,14 +19,14 @@ from ansible_collections.holdfast.platform.plugins.plugin_utils._pki.authority i
 from ansible_collections.holdfast.platform.plugins.plugin_utils._site.duration import parse_duration
 from ansible_collections.holdfast.platform.plugins.plugin_utils._site.host_names import is_address
 
-# It becomes a file name; `ca.crt` is taken by the trusted roots.
+# The name is used as a file name; `ca.crt` is reserved for the trusted roots.
 NAME = re.compile(r"[a-z][a-z0-9_-]*")
 KEYS = ("owner", "group", "usage", "names")
 
 
 @dataclass(frozen=True)
 class Plan:
-    """By certificate name: `wanted` for the one who signs, `slots` (owner and group of the key) for the host."""
+    """Certificates by name: `wanted` for the signer, and `slots` (the key's owner and group) for the host."""
 
     wanted: Mapping[str, Wanted]
     slots: Mapping[str, Mapping[str, str]]
@@ -35,36 +35,36 @@ class Plan:
 def read_plan(
     declared: Mapping[str, Any], *, hostname: str, domain: str | None, addresses: Sequence[str | None], lifetime: str
 ) -> Plan:
-    """Read the declaration for one host.
+    """Parse the certificate declarations for one host.
 
-    declared: {name: {owner, group, usage, names}}, as in a descriptor; owner and group default to root and the owner,
-    usage to server and client. addresses: candidates for the host's address; the first that is an address counts.
-    Raises PkiError naming the key, what is wrong and what would be right.
+    declared: {name: {owner, group, usage, names}}, as in a descriptor. owner defaults to root, group to the owner, and
+    usage to server and client. addresses: candidates for the host's address; the first valid IP address is used.
+    Raises PkiError with the key, the cause and the expected value.
     """
     try:
-        span = parse_duration(lifetime)
+        duration = parse_duration(lifetime)
     except ValueError as error:
         raise PkiError(f"lifetime: {error}") from error
     address = next((candidate for candidate in addresses if candidate and is_address(candidate)), None)
-    wanted: dict[str, Wanted] = {}
+    desired: dict[str, Wanted] = {}
     slots: dict[str, Mapping[str, str]] = {}
     for name, entry in sorted(declared.items()):
         where = f"certificates.{name}"
         if NAME.fullmatch(str(name)) is None or name == "ca":
-            raise PkiError(f"{where}: use lower-case letters, digits, _ and - for the name, and not 'ca'")
+            raise PkiError(f"{where}: use lowercase letters, digits, _ and - for the name, and not 'ca'")
         if not isinstance(entry, Mapping):
-            raise PkiError(f"{where}: has to be a mapping with the keys {', '.join(KEYS)}")
+            raise PkiError(f"{where}: must be a mapping with the keys {', '.join(KEYS)}")
         if unknown := sorted(entry.keys() - set(KEYS)):
-            raise PkiError(f"{where}: unknown key '{unknown[0]}'; known are {', '.join(KEYS)}")
+            raise PkiError(f"{where}: unknown key '{unknown[0]}'; valid keys are {', '.join(KEYS)}")
         for key in ("usage", "names"):
             if not isinstance(entry.get(key) or [], list | tuple):
-                raise PkiError(f"{where}.{key}: has to be a list")
+                raise PkiError(f"{where}.{key}: must be a list")
         usage = tuple(entry.get("usage") or USAGES)
-        if wrong := [word for word in usage if word not in USAGES]:
-            raise PkiError(f"{where}.usage: '{wrong[0]}' is unknown; known are {', '.join(USAGES)}")
+        if invalid := [word for word in usage if word not in USAGES]:
+            raise PkiError(f"{where}.usage: '{invalid[0]}' is unknown; valid values are {', '.join(USAGES)}")
         owner = str(entry.get("owner") or "root")
         slots[name] = {"owner": owner, "group": str(entry.get("group") or owner)}
-        wanted[name] = Wanted(host_names(hostname, domain, address, entry.get("names") or ()), usage, span)
-    if not wanted:
-        raise PkiError("certificates: none are declared, neither by the service's descriptor nor by the task")
-    return Plan(wanted, slots)
+        desired[name] = Wanted(host_names(hostname, domain, address, entry.get("names") or ()), usage, duration)
+    if not desired:
+        raise PkiError("certificates: neither the service's descriptor nor the task declares any")
+    return Plan(desired, slots)

@@ -1,9 +1,9 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Values that come from elsewhere: reading a file of them, and what an import makes of an owner's secrets.
+"""Parse and validate a file of existing values, and merge them into an owner's secrets.
 
-Nothing here opens a store. Messages name secrets and lines, never a value.
+This module does not open a backend. Messages name secrets and line numbers, never values.
 """
 
 from __future__ import annotations
@@ -31,7 +31,7 @@ from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.model i
 )
 from ansible_collections.holdfast.platform.plugins.plugin_utils._site import limits, problems
 
-# A line NAME=value, as shells and container engines read it: quoted, perhaps over several lines, or as it stands.
+# A NAME=value line, as shells and container engines parse it: unquoted, or quoted and possibly multiline.
 # https://docs.docker.com/compose/how-tos/environment-variables/variable-interpolation/#env-file-syntax
 _LINE = re.compile(
     r"""(?:export[ \t]+)?(?P<name>[A-Za-z_][A-Za-z0-9_]*)[ \t]*=
@@ -39,10 +39,10 @@ _LINE = re.compile(
     |(?P<plain>[^\n]*))\n""",
     re.VERBOSE | re.DOTALL,
 )
-_NOTHING = re.compile(r"(?:[ \t]*(?:#[^\n]*)?\n)*[ \t]*")  # empty lines and comments
+_NOTHING = re.compile(r"(?:[ \t]*(?:#[^\n]*)?\n)*[ \t]*")  # blank lines and comments
 _VARIABLE = re.compile(r"(?<!\\)(?:\\\\)*\$[A-Za-z_{($]")
 _ESCAPED = {"n": "\n", "r": "\r", "t": "\t"}
-# What web pages and word processors make of spaces and quotes: hard to see, and no service takes it for the same.
+# Spaces and quotes substituted by web pages and word processors. They are hard to spot, and services reject the value.
 _TYPESET = {
     "a non-breaking or invisible space": re.compile("[\u00a0\u2007\u202f\u200b\u2060\ufeff]"),
     "typographic quotes around it": re.compile("^[\u2018-\u201f\u00ab].*[\u2018-\u201f\u00bb]$"),
@@ -50,58 +50,58 @@ _TYPESET = {
 
 
 def parse(text: str, where: str, known: Iterable[str], decrypt: Callable[[str], str]) -> dict[str, str]:
-    """The values of a file, by path (`etcd/root`).
+    """Return the values in a file, by path (`etcd/root`).
 
-    text: YAML or JSON, `{owner: {name: value}}`, with values that may be `!vault`; or lines `ETCD_ROOT=value`, whose
-    names are those of `known`, the paths that the site declares. decrypt: opens a value of Ansible Vault.
-    Raises SecretsError that names everything which is not right.
+    text: YAML or JSON, `{owner: {name: value}}`, where values may be `!vault`; or `ETCD_ROOT=value` lines, whose names
+    correspond to `known`, the paths that the site declares. decrypt: decrypts an Ansible Vault value.
+    Raises SecretsError that lists every problem.
     """
     text = "\n".join([*text.splitlines(), ""])
-    begin = _end_of(_NOTHING, text)
-    if begin == len(text):
-        raise SecretsError(f"{where}: holds nothing")
-    found = _environment(text, where, known) if _LINE.match(text, begin) else _mapping(text, where, decrypt)
-    wrong = [f"{path}: has to be a text that is not empty (quote numbers)" for path in found if not found[path]]
-    if wrong:
-        raise SecretsError(f"{where}: {'; '.join(problems.abridged(wrong))}")
-    return found
+    start = _end_of(_NOTHING, text)
+    if start == len(text):
+        raise SecretsError(f"{where}: is empty")
+    parsed = _environment(text, where, known) if _LINE.match(text, start) else _mapping(text, where, decrypt)
+    errors = [f"{path}: must be a non-empty string (quote numbers)" for path in parsed if not parsed[path]]
+    if errors:
+        raise SecretsError(f"{where}: {'; '.join(problems.abridged(errors))}")
+    return parsed
 
 
 def _environment(text: str, where: str, known: Iterable[str]) -> dict[str, str]:
     names: dict[str, list[str]] = {}
     for path in known:
         names.setdefault(path.replace("/", "_").upper(), []).append(path)
-    found: dict[str, str] = {}
+    parsed: dict[str, str] = {}
     unknown = []
     for name, value in _assignments(text, where):
         paths = names.get(name.upper(), [])
         if len(paths) != 1:
             unknown.append(f"{name} ({' or '.join(paths)}?)" if paths else name)
-        elif paths[0] in found:
-            raise SecretsError(f"{where}: {name} stands there twice; keep one")
+        elif paths[0] in parsed:
+            raise SecretsError(f"{where}: {name} appears twice; keep one")
         else:
-            found[paths[0]] = value
+            parsed[paths[0]] = value
     if unknown:
         names_shown = ", ".join(problems.abridged(unknown))
-        raise SecretsError(f"{where}: no secret of this site: {names_shown}; a line is OWNER_NAME=value")
-    return found
+        raise SecretsError(f"{where}: not a secret of this site: {names_shown}; the line format is OWNER_NAME=value")
+    return parsed
 
 
 def _assignments(text: str, where: str) -> Iterator[tuple[str, str]]:
-    """Give the names and values of lines NAME=value."""
-    place = _end_of(_NOTHING, text)
-    while place < len(text):
-        at = f"{where}: line {text.count(chr(10), 0, place) + 1}"
-        line = _LINE.match(text, place)
+    """Yield the name and value of each NAME=value line."""
+    position = _end_of(_NOTHING, text)
+    while position < len(text):
+        location = f"{where}: line {text.count(chr(10), 0, position) + 1}"
+        line = _LINE.match(text, position)
         if line is None:
-            raise SecretsError(f"{at}: is no line OWNER_NAME=value")
-        yield line["name"], _value(line, at)
-        place = _end_of(_NOTHING, text, line.end())
+            raise SecretsError(f"{location}: is not in the format OWNER_NAME=value")
+        yield line["name"], _value(line, location)
+        position = _end_of(_NOTHING, text, line.end())
 
 
 def _end_of(pattern: re.Pattern[str], text: str, place: int = 0) -> int:
-    found = pattern.match(text, place)
-    return found.end() if found else place
+    match = pattern.match(text, place)
+    return match.end() if match else place
 
 
 def _value(line: re.Match[str], at: str) -> str:
@@ -110,50 +110,50 @@ def _value(line: re.Match[str], at: str) -> str:
     quoted = line["double"] is not None
     value = line["double"] if quoted else re.split(r"\s#", line["plain"], maxsplit=1)[0].strip()
     if not quoted and value[:1] in ("'", '"'):
-        raise SecretsError(f"{at}: after the closing quote a comment may follow, and nothing else")
+        raise SecretsError(f"{at}: only a comment may follow the closing quote")
     if not quoted and value.endswith(";"):
-        raise SecretsError(f"{at}: ends with a semicolon; take it away, or put the value into quotes")
+        raise SecretsError(f"{at}: ends with a semicolon; remove it, or quote the value")
     if _VARIABLE.search(value):
-        raise SecretsError(f"{at}: a $ begins a variable there; put the value into single quotes")
-    return re.sub(r"\\(.)", lambda one: _ESCAPED.get(one[1], one[1]), value, flags=re.DOTALL) if quoted else value
+        raise SecretsError(f"{at}: $ would start a variable here; put the value in single quotes")
+    return re.sub(r"\\(.)", lambda match: _ESCAPED.get(match[1], match[1]), value, flags=re.DOTALL) if quoted else value
 
 
 def _mapping(text: str, where: str, decrypt: Callable[[str], str]) -> dict[str, str]:
     content = _content(text, where, decrypt)
     if not isinstance(content, dict):
-        raise SecretsError(f"{where}: has to be a mapping of owners, each with a mapping of names to values")
-    found: dict[str, str] = {}
-    wrong = []
+        raise SecretsError(f"{where}: must be a mapping of owners, each with a mapping of names to values")
+    parsed: dict[str, str] = {}
+    errors = []
     for owner, values in content.items():
         if not isinstance(values, dict):
-            odd = " (it has a non-breaking space; type it again)" * ("\xa0" in f"{values}")
-            wrong.append(f"{owner}: has to be a mapping of names to values{odd}")
+            hint = " (it contains a non-breaking space; retype it)" * ("\xa0" in f"{values}")
+            errors.append(f"{owner}: must be a mapping of names to values{hint}")
             continue
         for name, value in values.items():
             try:
-                found[f"{owner}/{name}"] = value.encode().decode()  # not with half a character, as JSON may have it
+                parsed[f"{owner}/{name}"] = value.encode().decode()  # rejects lone surrogates, which JSON allows
             except (AttributeError, UnicodeEncodeError):
-                wrong.append(f"{owner}/{name}: has to be a text that is not empty (quote numbers)")
-    if wrong:
-        raise SecretsError(f"{where}: {'; '.join(problems.abridged(wrong))}")
-    return found
+                errors.append(f"{owner}/{name}: must be a non-empty string (quote numbers)")
+    if errors:
+        raise SecretsError(f"{where}: {'; '.join(problems.abridged(errors))}")
+    return parsed
 
 
 def _content(text: str, where: str, decrypt: Callable[[str], str]) -> Any:
-    """What a file of JSON or YAML holds."""
+    """Parse the contents of a JSON or YAML file."""
 
-    def once(pairs: list[tuple[str, Any]]) -> dict[str, Any]:
+    def reject_duplicates(pairs: list[tuple[str, Any]]) -> dict[str, Any]:
         names = Counter(name for name, _ in pairs)
-        if twice := next((name for name, count in names.items() if count > 1), None):
-            raise SecretsError(f"{where}: the key {twice!r} stands here twice")
+        if duplicate := next((name for name, count in names.items() if count > 1), None):
+            raise SecretsError(f"{where}: the key {duplicate!r} appears twice")
         return dict(pairs)
 
-    # JSON first: YAML does not take its tabs and surrogate pairs.
+    # Try JSON first: YAML rejects the tabs and surrogate pairs that JSON allows.
     with contextlib.suppress(json.JSONDecodeError, RecursionError):
-        return json.loads(text, object_pairs_hook=once)
+        return json.loads(text, object_pairs_hook=reject_duplicates)
 
     class Loader(problems.Loader):
-        """Knows Ansible's own values."""
+        """A loader that supports Ansible's tags."""
 
     Loader.add_constructor("!vault", lambda loader, node: decrypt(str(loader.construct_scalar(node))))
     Loader.add_constructor("!unsafe", lambda loader, node: str(loader.construct_scalar(node)))
@@ -165,56 +165,56 @@ def _content(text: str, where: str, decrypt: Callable[[str], str]) -> Any:
         line = f" (line {min(mark.line + 1, text.count(chr(10)))})" if mark else ""
         if isinstance(error, (problems.TwiceError, limits.LimitError)):
             raise SecretsError(f"{where}: {error.problem}{line}") from None
-        # The parser's own message quotes the text around the fault.
-        odd = problems.odd_space(text, mark)
-        what = f"is neither YAML nor lines OWNER_NAME=value{line}"
-        raise SecretsError(f"{where}: {what}{': ' * bool(odd)}{odd}") from None
+        # Omit the parser's message, which quotes the text around the error.
+        hint = problems.odd_space(text, mark)
+        cause = f"is neither YAML nor OWNER_NAME=value lines{line}"
+        raise SecretsError(f"{where}: {cause}{': ' * bool(hint)}{hint}") from None
 
 
 def check(values: Mapping[str, str], policies: Mapping[str, Policy | None], where: str) -> None:
-    """Raise SecretsError that names every value which nothing declares, or which is not of its policy's shape.
+    """Raise SecretsError that lists every value that is undeclared or does not match its policy's format.
 
-    policies: what the site declares, by path; None for the parts of a CA. A shorter value than the policy's is taken:
-    it is in use, and its successor will be of the right length.
+    policies: the site's declarations by path; None for the parts of a CA. A value may be shorter than its policy
+    requires, because it is already in use. The next generated value has the declared length.
     """
-    wrong = [f"{path}: no secret of this site" for path in values if path not in policies]
-    wrong += [
+    errors = [f"{path}: not a secret of this site" for path in values if path not in policies]
+    errors += [
         f"{path}: {reason}"
         for path, value in values.items()
         if path in policies and (reason := _shape(value, policies[path]))
     ]
-    if wrong:
-        known = f". Known are {', '.join(sorted(policies))}" if any(path not in policies for path in values) else ""
-        raise SecretsError(f"{where}: {'; '.join(problems.abridged(sorted(wrong)))}{known}")
+    if errors:
+        known = f". Declared: {', '.join(sorted(policies))}" if any(path not in policies for path in values) else ""
+        raise SecretsError(f"{where}: {'; '.join(problems.abridged(sorted(errors)))}{known}")
 
 
 def _shape(value: str, policy: Policy | None) -> str:
-    """What is wrong with a value; empty when nothing is."""
+    """Return why a value does not match its policy, or an empty string."""
     if policy is None:
-        return "" if value.startswith("-----BEGIN ") else "has to be in PEM form"
+        return "" if value.startswith("-----BEGIN ") else "must be in PEM format"
     if policy.kind == "ssh_key":
         try:
             ssh_public_key(value)
         except SecretsError:
-            return "has to be a private key of SSH without a passphrase"
+            return "must be an SSH private key without a passphrase"
         return ""
     if policy.kind in ("ec_key", "ca"):
-        return "" if _is_pem(value, certificate=policy.kind == "ca") else f"has to be PEM ({_PEM[policy.kind]})"
-    if any(ord(letter) < 32 or ord(letter) == 127 for letter in value):
-        return "holds a line end or another control character"
-    if typeset := next((what for what, form in _TYPESET.items() if form.search(value)), None):
-        return f"has {typeset}, as copied from a page; type it anew"
+        return "" if _is_pem(value, certificate=policy.kind == "ca") else f"must be PEM ({_PEM[policy.kind]})"
+    if any(ord(char) < 32 or ord(char) == 127 for char in value):
+        return "contains a line break or another control character"
+    if typeset := next((description for description, form in _TYPESET.items() if form.search(value)), None):
+        return f"has {typeset}, as if copied from a web page; retype it"
     if policy.alphabet == "hex" and re.fullmatch("[0-9a-fA-F]+", value) is None:
-        return "has to be of hexadecimal digits (alphabet: hex)"
+        return "must be hexadecimal (alphabet: hex)"
     if policy.alphabet == "uuid" and re.fullmatch("[0-9a-fA-F]{8}(-[0-9a-fA-F]{4}){3}-[0-9a-fA-F]{12}", value) is None:
-        return "has to be a UUID (alphabet: uuid)"
+        return "must be a UUID (alphabet: uuid)"
     if policy.alphabet == "bootstrap" and re.fullmatch(r"[a-z0-9]{6}\.[a-z0-9]{16}", value) is None:
-        return "has to be a token of Kubernetes, such as abcdef.0123456789abcdef (alphabet: bootstrap)"
+        return "must be a Kubernetes bootstrap token, such as abcdef.0123456789abcdef (alphabet: bootstrap)"
     if policy.alphabet == "base64":
         try:
             base64.b64decode(value, validate=True)
         except binascii.Error:
-            return "has to be base64 (alphabet: base64)"
+            return "must be base64 (alphabet: base64)"
     return ""
 
 
@@ -236,11 +236,11 @@ def take_in(
     policies: Mapping[str, Policy | None],
     now: datetime,
 ) -> tuple[list[str], list[str]]:
-    """Put an owner's values (by name) in, with the declared policies. Returns the paths that are made, and replaced.
+    """Merge an owner's values (by name), with the declared policies. Returns the created and the replaced paths.
 
-    Raises SecretsError for a secret whose rotation is under way: its versions have to stay what the journal says.
+    Raises SecretsError for a secret that is being rotated, because its versions must keep matching the journal.
     """
-    made: list[str] = []
+    created: list[str] = []
     replaced: list[str] = []
     for name, value in sorted(values.items()):
         path, before = f"{owner}/{name}", held.get(name)
@@ -248,10 +248,10 @@ def take_in(
             continue
         if before is not None and before.journal:
             raise SecretsError(
-                f"{path}: its rotation is under way ('{before.journal.phase}' done); finish or abort it, then import"
+                f"{path}: a rotation is in progress ('{before.journal.phase}' done); finish or abort it, then import"
             )
-        (made if before is None else replaced).append(path)
+        (created if before is None else replaced).append(path)
         held[name] = Secret(
             current=value, created=stamp(now), policy=policies[path], slot=before.slot if before else Secret.slot
         )
-    return made, replaced
+    return created, replaced

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What a secret is, how one is made, and what every backend can do. Nothing here reads or writes a file."""
+"""The secret data model, value generation and the backend interface. No file I/O."""
 
 from __future__ import annotations
 
@@ -27,7 +27,7 @@ from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
 from ansible_collections.holdfast.platform.plugins.plugin_utils._pki import authority
 from ansible_collections.holdfast.platform.plugins.plugin_utils._site.duration import parse_duration
 
-# Owner and name end up in file names, in paths of a key-value server and in messages.
+# Owners and names are used in file names, key-value server paths and messages.
 NAME = re.compile(r"[a-z][a-z0-9_]{0,62}")
 
 ALPHABETS = {
@@ -40,40 +40,40 @@ ALPHABETS = {
 KINDS = ("text", "ssh_key", "ec_key", "ca", "pem")
 ROTATIONS = ("replace", "dual", "alternate", "none")
 
-#: The two users of a secret that alternates, told apart by these suffixes.
+#: Suffixes of the two users of an alternating secret.
 SLOTS = ("a", "b")
 
-# Placeholders of check mode come from this. Drawn when the module is first loaded: the inventory plugin loads it
-# in the main process, the workers that are forked later share it, so that one run sees one value for one name.
+# Seed for check mode placeholders, generated when this module is first loaded. The inventory plugin loads it in the
+# main process and forked workers inherit it, so each name has the same placeholder throughout a run.
 _RUN_KEY = os.urandom(32)
 
 
-#: How often a change is tried while other writers are faster.
+#: Maximum number of attempts for a change that conflicts with concurrent writers.
 ATTEMPTS = 5
 
 Result = TypeVar("Result")
 
 
 class SecretsError(Exception):
-    """Something about secrets that a person has to put right; the text says what and where, never a value."""
+    """A problem with secrets that the operator must fix. The message has the cause and location, never a value."""
 
 
 class ConflictError(SecretsError):
-    """Another writer was faster: nothing was written, and the change can be made again from the new state."""
+    """A concurrent write came first. Nothing was written, and the change can be retried from the new state."""
 
 
 @dataclass(frozen=True)
 class Policy:
-    """How a secret is made and when it is due.
+    """The rules for generating a secret, and for when and how to rotate it.
 
-    kind: `text`, or one to which length and alphabet mean nothing: `ssh_key`, an Ed25519 key pair, kept as its private
-    part; `ec_key`, a P-256 private key; `ca`, such a key and the certificate that it signed for itself, both PEM, for
-    a program with an authority of its own; `pem`, a part of the site's CA, which is never drawn by itself.
-    length: characters for `alnum` and `hex`; bytes, before they are encoded, for `base64`; nothing for `uuid` and
-    `bootstrap`, a token of Kubernetes (kubernetes.io, "Authenticating with Bootstrap Tokens").
-    lifetime: span after which it is due for rotation (`90d`), or None.
-    rotation: what the service can do. `replace`: it knows one value at a time. `dual`: it accepts two at once.
-    `alternate`: it has two users, `<name>_a` and `<name>_b`, in turn. `none`: it is never rotated.
+    kind: `text`, or a kind that ignores length and alphabet: `ssh_key`, an Ed25519 key pair, stored as the private key;
+    `ec_key`, a P-256 private key; `ca`, such a key and its self-signed certificate, both PEM, for an application with
+    its own CA; `pem`, a part of the site CA, which is never generated on its own.
+    length: characters for `alnum` and `hex`; bytes before encoding for `base64`; ignored for `uuid` and for
+    `bootstrap`, a Kubernetes token (kubernetes.io, "Authenticating with Bootstrap Tokens").
+    lifetime: the age at which rotation is due (`90d`), or None.
+    rotation: what the service supports. `replace`: one valid value at a time. `dual`: two valid values at once.
+    `alternate`: two users, `<name>_a` and `<name>_b`, that take turns. `none`: the secret is never rotated.
     """
 
     length: int = 32
@@ -84,20 +84,20 @@ class Policy:
 
     @classmethod
     def of(cls, data: Mapping[str, Any], where: str) -> Policy:
-        """Read a policy as descriptors and files hold it; raise SecretsError naming `where`, the key and the fix."""
-        known = {"length": 32, "alphabet": "alnum", "lifetime": None, "rotation": "replace", "kind": "text"}
+        """Parse a policy from a descriptor or file. Raises SecretsError with `where`, the key and the fix."""
+        defaults = {"length": 32, "alphabet": "alnum", "lifetime": None, "rotation": "replace", "kind": "text"}
         for key in data:
-            if key not in known:
-                raise SecretsError(f"{where}: unknown key '{key}'; known are {', '.join(known)}")
-        policy = cls(**{**known, **data})
+            if key not in defaults:
+                raise SecretsError(f"{where}: unknown key '{key}'; valid keys are {', '.join(defaults)}")
+        policy = cls(**{**defaults, **data})
         if not isinstance(policy.length, int) or isinstance(policy.length, bool) or not 8 <= policy.length <= 4096:
-            raise SecretsError(f"{where}: length is {policy.length!r}, it has to be a number from 8 to 4096")
+            raise SecretsError(f"{where}: length is {policy.length!r}, but must be a number from 8 to 4096")
         if policy.alphabet not in ALPHABETS:
-            raise SecretsError(f"{where}: alphabet is {policy.alphabet!r}, it has to be one of {', '.join(ALPHABETS)}")
+            raise SecretsError(f"{where}: alphabet is {policy.alphabet!r}, but must be one of {', '.join(ALPHABETS)}")
         if policy.kind not in KINDS:
-            raise SecretsError(f"{where}: kind is {policy.kind!r}, it has to be one of {', '.join(KINDS)}")
+            raise SecretsError(f"{where}: kind is {policy.kind!r}, but must be one of {', '.join(KINDS)}")
         if policy.rotation not in ROTATIONS:
-            raise SecretsError(f"{where}: rotation is {policy.rotation!r}, it has to be one of {', '.join(ROTATIONS)}")
+            raise SecretsError(f"{where}: rotation is {policy.rotation!r}, but must be one of {', '.join(ROTATIONS)}")
         if policy.lifetime is not None:
             try:
                 parse_duration(str(policy.lifetime))
@@ -106,7 +106,7 @@ class Policy:
         return policy
 
     def as_data(self) -> dict[str, Any]:
-        """The policy as a file holds it."""
+        """Return the policy in its stored form."""
         data: dict[str, Any] = {"length": self.length, "alphabet": self.alphabet, "rotation": self.rotation}
         if self.kind != "text":
             data = {"kind": self.kind, "rotation": self.rotation}
@@ -117,13 +117,14 @@ class Policy:
 
 @dataclass(frozen=True)
 class Journal:
-    """How far a secret's rotation has come. It is written together with the values, so that the two can't differ.
+    """The progress of a secret's rotation. It is written together with the values, so the two always agree.
 
-    id: of the rotation, for evidence. phase: the last one that is complete. began: ISO 8601 in UTC, also when `next`
-    was made. before: when the value in use before it was made. back: it was aborted and goes back to that value.
-    controller: the run that is at work on it, until the moment `until` (ISO 8601 in UTC) unless it says so again.
-    switched: when programs were first told to use the new value, ISO 8601 in UTC; empty before.
-    token: a number that grows with every run that takes it over; hosts refuse the smaller one (a fencing token).
+    id: identifies the rotation in the audit log. phase: the last completed phase. began: when the rotation started and
+    `next` was created, ISO 8601 in UTC. before: when the old value was created. back: the rotation was aborted and is
+    rolling back to the old value.
+    controller: the run that holds the lease. until: when the lease expires unless it is renewed, ISO 8601 in UTC.
+    switched: when applications were first switched to the new value, ISO 8601 in UTC; empty until then.
+    token: a fencing token that increases whenever a run takes over the rotation. Hosts reject lower tokens.
     """
 
     id: str
@@ -138,15 +139,15 @@ class Journal:
 
     @classmethod
     def of(cls, data: Any, where: str) -> Journal:
-        """Read the journal of an entry; raise SecretsError naming `where`."""
+        """Parse an entry's journal. Raises SecretsError with `where`."""
         try:
             journal = cls(**data)
         except TypeError as error:
-            raise SecretsError(f"{where}.journal: is no journal of a rotation: {error}") from None
+            raise SecretsError(f"{where}.journal: is not a valid rotation journal: {error}") from None
         for key, value in vars(journal).items():
             kind = {"token": int, "back": bool}.get(key, str)
             if not isinstance(value, kind) or (kind is int and isinstance(value, bool)):
-                raise SecretsError(f"{where}.journal.{key}: has to be of type {kind.__name__}")
+                raise SecretsError(f"{where}.journal.{key}: must be of type {kind.__name__}")
         return journal
 
 
@@ -154,11 +155,11 @@ class Journal:
 class Secret:
     """One secret of one owner with its versions.
 
-    current: the value in use. previous: still valid while a rotation drains it. next: made, not yet in use.
-    retired: no longer valid, kept until a rotation has proved that it is refused.
-    created: when `current` was made, ISO 8601 in UTC. policy: None for what a person wrote into the store.
-    slot: the user that `current` belongs to when the secret alternates; the other versions belong to the other user.
-    journal: of the rotation under way.
+    current: the value in use. previous: still valid while a rotation drains it. next: generated, but not yet in use.
+    retired: no longer valid, kept until the rotation has verified that it is rejected.
+    created: when `current` was generated, ISO 8601 in UTC. policy: None for an entry that was added manually.
+    slot: for an alternating secret, the user that `current` belongs to. The other versions belong to the other user.
+    journal: the journal of the rotation in progress.
     """
 
     current: str = field(repr=False)
@@ -172,16 +173,16 @@ class Secret:
 
     @classmethod
     def of(cls, data: Any, where: str) -> Secret:
-        """Read one entry of a file; raise SecretsError naming `where` and the key. Values stay out of the message."""
+        """Parse one stored entry. Raises SecretsError with `where` and the key, but never a value."""
         if not isinstance(data, dict):
             raise SecretsError(f"{where}: is not a mapping with the key 'current'")
         versions = {key: data.get(key) for key in ("current", "previous", "next", "retired")}
         for key, value in versions.items():
             if not (isinstance(value, str) and value) and (key == "current" or value is not None):
-                raise SecretsError(f"{where}.{key}: has to be a text that is not empty")
+                raise SecretsError(f"{where}.{key}: must be a non-empty string")
         slot = data.get("slot", SLOTS[0])
         if slot not in SLOTS:
-            raise SecretsError(f"{where}.slot: is {slot!r}, it has to be one of {', '.join(SLOTS)}")
+            raise SecretsError(f"{where}.slot: is {slot!r}, but must be one of {', '.join(SLOTS)}")
         rest = {key: value for key, value in data.items() if key not in {*versions, "created", "slot", "journal"}}
         return cls(
             **versions,  # type: ignore[arg-type]
@@ -192,7 +193,7 @@ class Secret:
         )
 
     def as_data(self) -> dict[str, Any]:
-        """The entry as a file holds it."""
+        """Return the entry in its stored form."""
         data: dict[str, Any] = {"current": self.current, "created": self.created}
         for key in ("previous", "next", "retired"):
             if getattr(self, key) is not None:
@@ -204,11 +205,11 @@ class Secret:
         return data | (self.policy.as_data() if self.policy else {})
 
     def versions(self) -> list[str]:
-        """Every value that may still be in use or come into use, the current one first."""
+        """Return every value that may still be in use or come into use, the current one first."""
         return [value for value in (self.current, self.next, self.previous, self.retired) if value is not None]
 
     def accepted(self) -> list[str]:
-        """What a service that knows several values at once has to accept, the current one first."""
+        """Return the values that a service with several valid values must accept, the current one first."""
         return [value for value in (self.current, self.next, self.previous) if value is not None]
 
     @property
@@ -218,49 +219,51 @@ class Secret:
 
 
 class Store(Protocol):
-    """A backend. All calls raise SecretsError; a failed transaction leaves the old state intact."""
+    """A secrets backend. Any method can raise SecretsError. A failed transaction leaves the old state intact."""
 
     def read(self, owner: str) -> Mapping[str, Secret]:
-        """All secrets of an owner by name; empty when the owner has none."""
+        """Return all of an owner's secrets by name; empty if the owner has none."""
 
     def transaction(self, owner: str) -> AbstractContextManager[MutableMapping[str, Secret]]:
-        """Read the owner's secrets anew, change the mapping, and have all of it written at the end, or nothing.
+        """Reread the owner's secrets, yield them for modification, and write them atomically on exit.
 
-        Two writers never mix: the second one waits, or gets a ConflictError at the end of its block.
+        Writers never interleave: the second one either waits or gets a ConflictError at the end of its block.
         """
 
     def owners(self) -> list[str]:
-        """Who has secrets here, sorted."""
+        """Return the sorted names of the owners that have secrets."""
 
     def remove(self, owner: str) -> None:
-        """Take away all secrets of an owner, with every version of them."""
+        """Remove all of an owner's secrets, including every version."""
 
     def describe(self, owner: str) -> str:
-        """Where this owner's secrets are, for messages."""
+        """Return the location of an owner's secrets, for messages."""
 
 
 def update(store: Store, owner: str, change: Callable[[MutableMapping[str, Secret]], Result]) -> Result:
     """Change an owner's secrets in one transaction, and return what `change` returned.
 
-    When another writer was faster, `change` is called again with what that one left. Raises SecretsError.
+    After a conflict with a concurrent writer, `change` is called again on the new state. Raises SecretsError.
     """
     for attempt in range(ATTEMPTS):
         try:
-            with store.transaction(owner) as held:
-                result = change(held)
+            with store.transaction(owner) as stored:
+                result = change(stored)
         except ConflictError:
             if attempt + 1 == ATTEMPTS:
                 raise
-            time.sleep(secrets.randbelow(200) / 1000)  # so that two writers don't meet again
+            time.sleep(secrets.randbelow(200) / 1000)  # jitter, so that the writers do not collide again
         else:
             return result
     raise AssertionError("not reached")
 
 
 def check_name(kind: str, name: object) -> str:
-    """Return the name when it may name an owner or a secret, else raise SecretsError."""
+    """Return the name if it is valid for an owner or a secret. Raises SecretsError otherwise."""
     if not isinstance(name, str) or NAME.fullmatch(name) is None:
-        raise SecretsError(f"'{name}' can't name {kind}: use lower-case letters, digits and _, starting with a letter")
+        raise SecretsError(
+            f"'{name}' is not a valid name for {kind}: use lowercase letters, digits and _, starting with a letter"
+        )
     return name
 
 
@@ -268,16 +271,16 @@ def split_path(path: object) -> tuple[str, str]:
     """Split `etcd/root` into owner and name."""
     owner, slash, name = str(path).partition("/")
     if not slash:
-        raise SecretsError(f"'{path}' is no secret; write <owner>/<name>, such as etcd/root")
+        raise SecretsError(f"'{path}' is not a secret path; use <owner>/<name>, such as etcd/root")
     return check_name("an owner of secrets", owner), check_name("a secret", name)
 
 
 def generate(policy: Policy) -> str:
-    """Draw a new value from the system's random source. Raises SecretsError for a part of the CA."""
+    """Generate a value from the system's random source. Raises SecretsError for a part of the CA."""
     if policy.kind in ("ec_key", "ca"):
         return _pem(policy.kind)
     if policy.kind == "pem":
-        raise SecretsError("a part of the CA is made together with the others; name pki/ca or pki/intermediate")
+        raise SecretsError("the parts of the CA are generated together; specify pki/ca or pki/intermediate")
     if policy.kind == "ssh_key":
         return ssh_private_key(secrets.token_bytes(32))
     if policy.alphabet == "base64":
@@ -290,7 +293,7 @@ def generate(policy: Policy) -> str:
 
 
 def placeholder(path: str, policy: Policy, key: bytes = _RUN_KEY) -> str:
-    """A value of the policy's shape for check mode: the same within a run, unrelated to any real value."""
+    """Return a check mode value in the policy's format, stable within a run and unrelated to any real value."""
     stream = hashlib.shake_256(hmac.digest(key, path.encode(), "sha256")).digest(policy.length)
     if policy.kind in ("ec_key", "ca"):
         return _pem(policy.kind, int.from_bytes(hashlib.sha256(stream).digest()[:31]))
@@ -306,14 +309,14 @@ def placeholder(path: str, policy: Policy, key: bytes = _RUN_KEY) -> str:
     return "".join(letters[byte % len(letters)] for byte in stream)
 
 
-def _token(drawn: bytes) -> str:
+def _token(random_bytes: bytes) -> str:
     letters = ALPHABETS["bootstrap"]
-    text = "".join(letters[byte % len(letters)] for byte in drawn)
+    text = "".join(letters[byte % len(letters)] for byte in random_bytes)
     return f"{text[:6]}.{text[6:]}"
 
 
 def _pem(kind: str, number: int | None = None) -> str:
-    """A P-256 key, with a certificate of its own for a `ca`. number: the key itself, otherwise a new one is made."""
+    """Return a P-256 key, plus a self-signed certificate for `ca`. number: the private value; random by default."""
     curve = ec.SECP256R1()
     key = ec.generate_private_key(curve) if number is None else ec.derive_private_key(number, curve)
     text = key.private_bytes(
@@ -323,7 +326,7 @@ def _pem(kind: str, number: int | None = None) -> str:
 
 
 def ssh_private_key(seed: bytes) -> str:
-    """The file of an Ed25519 private key, as ssh-keygen writes it. The seed has 32 bytes (RFC 8032, 5.1.5)."""
+    """Return an Ed25519 private key in ssh-keygen's file format. The seed has 32 bytes (RFC 8032, 5.1.5)."""
     return (
         Ed25519PrivateKey.from_private_bytes(seed)
         .private_bytes(serialization.Encoding.PEM, serialization.PrivateFormat.OpenSSH, serialization.NoEncryption())
@@ -332,34 +335,34 @@ def ssh_private_key(seed: bytes) -> str:
 
 
 def ssh_public_key(private: str) -> str:
-    """The public part of a secret of kind ssh_key: `ssh-ed25519 AAAA...`, without a comment.
+    """Return the public key of an ssh_key secret: `ssh-ed25519 AAAA...`, without a comment.
 
-    Raises SecretsError when the value is no private key of SSH.
+    Raises SecretsError if the value is not an SSH private key.
     """
     try:
         key = serialization.load_ssh_private_key(private.encode(), None)
     except ValueError as error:
-        raise SecretsError("the value is no private key of SSH; the secret's kind has to be ssh_key") from error
+        raise SecretsError("the value is not an SSH private key; the secret's kind must be ssh_key") from error
     return key.public_key().public_bytes(serialization.Encoding.OpenSSH, serialization.PublicFormat.OpenSSH).decode()
 
 
 def missing(present: Mapping[str, Secret], declared: Mapping[str, Policy]) -> list[str]:
-    """Names that are declared and not there, sorted."""
+    """Return the sorted names that are declared but do not exist."""
     return sorted(declared.keys() - present.keys())
 
 
 def fill(held: MutableMapping[str, Secret], declared: Mapping[str, Policy], now: datetime) -> list[str]:
-    """Make what is missing, give what is there today's policy, and return the names that were made."""
-    made = missing(held, declared)
-    for name in made:
+    """Generate the missing secrets, update the policies of existing ones, and return the generated names."""
+    generated = missing(held, declared)
+    for name in generated:
         held[name] = Secret(current=generate(declared[name]), created=stamp(now), policy=declared[name])
     for name, policy in declared.items():
-        # A new policy counts from the next rotation on; the value stays what clients use.
+        # A new policy takes effect at the next rotation. The value that clients use does not change.
         if held[name].policy != policy:
             held[name] = replace(held[name], policy=policy)
-    return made
+    return generated
 
 
 def stamp(now: datetime) -> str:
-    """A moment (in UTC) as the files hold it."""
+    """Format a UTC time as a stored timestamp."""
     return now.strftime("%Y-%m-%dT%H:%M:%SZ")

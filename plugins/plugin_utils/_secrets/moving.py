@@ -1,10 +1,10 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Move a site's secrets from one backend to the other, whole: every version, journals included.
+"""Migrate a site's secrets from one backend to the other, including every version and journal.
 
-The source is not touched before the copy was read back and found equal, and then only when that is asked for. So a move
-that is killed, at any moment, is begun again, and finds what it had copied already.
+The source changes only on request, and only after the target has been read back and compared. A migration that is
+killed at any point can therefore be rerun, and skips the secrets that it already copied.
 """
 
 from __future__ import annotations
@@ -20,26 +20,26 @@ Content = Mapping[str, Mapping[str, Secret]]
 
 @dataclass(frozen=True)
 class Plan:
-    """What a move has to do. copy: owners to be written. kept: those that only the target has, and keeps."""
+    """A migration plan. copy: the owners to write. kept: the owners that exist only in the target and remain there."""
 
     copy: list[str] = field(default_factory=list)
     kept: list[str] = field(default_factory=list)
 
 
 def content(store: Store) -> dict[str, dict[str, Secret]]:
-    """Everything that a store holds, by owner and name, read anew. Raises SecretsError."""
-    found = {}
+    """Read all secrets from a backend, by owner and name, bypassing the cache. Raises SecretsError."""
+    by_owner = {}
     for owner in store.owners():
-        with store.transaction(owner) as held:  # which reads from the backend and not what this run knows of it
-            found[owner] = dict(held)
-    return found
+        with store.transaction(owner) as stored:  # a transaction reads the backend, not this run's cache
+            by_owner[owner] = dict(stored)
+    return by_owner
 
 
 def plan(source: Content, target: Content, now: datetime, gone: Callable[[str], bool], *, replace: bool) -> Plan:
-    """Compare both sides. gone: whether a controller's run has ended.
+    """Compare the source and the target. gone: returns whether a controller's run has ended.
 
-    Raises SecretsError when there is nothing to move, when a run is at work on a rotation, or when the target holds
-    something else under a name, unless `replace` says that the source is right.
+    Raises SecretsError if there is nothing to move, if a rotation is running, or if the target has a different value
+    under a name and `replace` is not set.
     """
     if not source:
         raise SecretsError("there are no secrets to move")
@@ -50,18 +50,18 @@ def plan(source: Content, target: Content, now: datetime, gone: Callable[[str], 
         if secret.journal and secret.journal.until > stamp(now) and not gone(secret.journal.controller)
     ]
     if busy:
-        raise SecretsError(f"a rotation is at work on {', '.join(sorted(busy))}; nothing was moved, wait for it")
-    differ = [
+        raise SecretsError(f"a rotation is running for {', '.join(sorted(busy))}; nothing was moved, wait for it")
+    conflicts = [
         f"{owner}/{name}"
         for owner, secrets in target.items()
         if owner in source
         for name, secret in secrets.items()
         if source[owner].get(name) != secret
     ]
-    if differ and not replace:
+    if conflicts and not replace:
         raise SecretsError(
-            f"other values are there already: {', '.join(sorted(differ))}; nothing was moved. When those are the old "
-            "ones, secrets_move_replace=true replaces them"
+            f"the target already has different values: {', '.join(sorted(conflicts))}; nothing was moved. If they are "
+            "outdated, set secrets_move_replace=true to replace them"
         )
     return Plan(
         copy=[owner for owner in sorted(source) if target.get(owner) != source[owner]],
@@ -70,20 +70,20 @@ def plan(source: Content, target: Content, now: datetime, gone: Callable[[str], 
 
 
 def carry(source: Store, target: Store, planned: Plan, *, remove: bool) -> None:
-    """Copy, read back, compare; then take the source away when that is asked for. Raises SecretsError."""
+    """Copy the secrets, read them back and compare, then remove the source if requested. Raises SecretsError."""
     for owner in planned.copy:
-        with source.transaction(owner) as held:  # of files: nobody changes them meanwhile
-            given = dict(held)
-            with target.transaction(owner) as taken:
-                taken.clear()
-                taken.update(given)
-    here, there = content(source), content(target)
-    unlike = sorted(owner for owner in here if here[owner] != there.get(owner))
-    if unlike:
+        with source.transaction(owner) as stored:  # with the file backend, this blocks concurrent changes
+            copied = dict(stored)
+            with target.transaction(owner) as written:
+                written.clear()
+                written.update(copied)
+    source_secrets, target_secrets = content(source), content(target)
+    mismatched = sorted(owner for owner in source_secrets if source_secrets[owner] != target_secrets.get(owner))
+    if mismatched:
         raise SecretsError(
-            f"{', '.join(unlike)}: differs after it was copied, another run may have changed it meanwhile; nothing was "
-            "taken away, run again"
+            f"{', '.join(mismatched)}: differs after copying, possibly because another run changed it; nothing was "
+            "removed, run again"
         )
     if remove:
-        for owner in here:
+        for owner in source_secrets:
             source.remove(owner)

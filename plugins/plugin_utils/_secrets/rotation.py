@@ -1,15 +1,15 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""How the rotation of one secret goes on: what each phase makes of its versions. Nothing here talks or writes.
+"""The state machine of a secret's rotation: how each phase changes the versions. No I/O.
 
-The phases are those of every rotation without an outage: the new value is made durable (prepared), accepted beside the
-old one (added), tried from every consumer (verified), used (switched); nobody uses the old one any more (drained), it
-is refused (retired), and forgotten (closed). A service is never told a phase's name alone: what it has to accept and
-what its clients have to use follow from the versions of the secret, so that a site run in the middle of a rotation
-does no harm and a phase can be carried out any number of times.
+These are the usual phases of a rotation without downtime. The new value is persisted (prepared), accepted alongside
+the old one (added), tested from every consumer (verified) and put into use (switched). The old value is then no longer
+used (drained), rejected (retired) and deleted (closed). A service never acts on the phase name alone: the secret's
+versions determine what it must accept and what its clients must use. A deployment in the middle of a rotation is
+therefore safe, and every phase is idempotent.
 
-What the versions are while a phase is carried out, and afterwards:
+The versions during and after each phase:
 
 =========  =======  ====  ========  =======
 phase      current  next  previous  retired
@@ -38,18 +38,18 @@ from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.model i
 )
 from ansible_collections.holdfast.platform.plugins.plugin_utils._site.duration import parse_duration
 
-#: In their order. `closed` is none of them: a secret that is closed has no journal.
+#: In order. `closed` is not a phase, because a closed secret has no journal.
 PHASES = ("prepared", "added", "verified", "switched", "drained", "retired")
 
-#: For how long a run that says nothing is believed to be at work. Each phase says so at its start and at its end.
+#: How long a run counts as active without renewing its lease. It renews at the start and end of each phase.
 LEASE = timedelta(minutes=10)
 
 
 @dataclass(frozen=True)
 class Run:
-    """The run that rotates. controller: its name; now: in UTC; dead: other controllers that are known to be gone.
+    """The run that performs a rotation. controller: its name. now: in UTC. dead: other controllers known to be dead.
 
-    take_over: a person says that whoever is at work on a rotation is not.
+    take_over: the operator confirms that the run holding the lease is dead.
     """
 
     controller: str
@@ -59,31 +59,31 @@ class Run:
 
     @property
     def until(self) -> str:
-        """When this run's word runs out."""
+        """The expiry time of this run's lease."""
         return stamp(self.now + LEASE)
 
     def token(self, last: int) -> int:
-        """A number that no run before this one had: the time in seconds, and more than the last one's in any case."""
+        """Return a new fencing token: the time in seconds, but always greater than the last token."""
         return max(last + 1, int(self.now.timestamp()))
 
 
 def obstacle(secret: Secret, *, served: bool = True) -> str:
-    """Why a secret can't be rotated; empty when it can. served: a service of the house puts a new value in force."""
+    """Return why a secret cannot be rotated, or an empty string. served: a Holdfast service applies new values."""
     kind = secret.policy.rotation if secret.policy else "none"
     if kind == "none":
         return "is never rotated (rotation: none)"
     if kind == "replace" and not served:
         return (
-            "its service knows one value at a time (rotation: replace) and is none of the house's, so nothing here can "
-            "give it a new one; declare it `dual` or `alternate` when it can take two"
+            "its service accepts one value at a time (rotation: replace) and is not managed by Holdfast, which "
+            "therefore cannot apply a new one; declare it `dual` or `alternate` if the service can accept two"
         )
     return ""
 
 
 def begin(path: str, secret: Secret, value: str, rotation: str, run: Run) -> Secret:
-    """Start a rotation to a new value, or go on with the one that is under way.
+    """Start a rotation to a new value, or resume the one in progress.
 
-    Raises SecretsError when the secret can't be rotated, or when another run is at work on it.
+    Raises SecretsError if the secret cannot be rotated, or if another run is rotating it.
     """
     if reason := obstacle(secret):
         raise SecretsError(f"{path}: {reason}")
@@ -102,15 +102,15 @@ def begin(path: str, secret: Secret, value: str, rotation: str, run: Run) -> Sec
 
 
 def take(path: str, secret: Secret, run: Run) -> Secret:
-    """Say that this run is at work on the rotation. Raises SecretsError when another one is."""
+    """Acquire or renew the rotation's lease for this run. Raises SecretsError if another run holds it."""
     journal = _journal(path, secret)
     if journal.controller == run.controller:
         return replace(secret, journal=replace(journal, until=run.until))
     if not (run.take_over or journal.controller in run.dead or journal.until <= stamp(run.now)):
         raise SecretsError(
-            f"{path}: {journal.controller} is at work on its rotation, phase after '{journal.phase}'; nothing was "
-            f"changed. Wait for it; when it died, it is taken for dead at {journal.until}, or at once with "
-            "rotate_take_over=true"
+            f"{path}: {journal.controller} is already rotating it, in the phase after '{journal.phase}'; nothing was "
+            f"changed. Wait for that run. If it has died, its lock expires at {journal.until}, or break the lock now "
+            "with rotate_take_over=true"
         )
     return replace(
         secret,
@@ -119,23 +119,25 @@ def take(path: str, secret: Secret, run: Run) -> Secret:
 
 
 def remaining(secret: Secret) -> tuple[str, ...]:
-    """The phases that are still to be carried out, in their order; empty when no rotation is under way."""
+    """Return the remaining phases in order; empty if no rotation is in progress."""
     return PHASES[PHASES.index(secret.journal.phase) + 1 :] if secret.journal else ()
 
 
 def at(secret: Secret, phase: str, controller: str) -> bool:
-    """Whether the secret's rotation is at this phase, in the hands of this controller."""
+    """Return whether this controller is rotating the secret and the rotation is at this phase."""
     return secret.journal is not None and secret.journal.controller == controller and remaining(secret)[:1] == (phase,)
 
 
 def enter(path: str, secret: Secret, phase: str, run: Run) -> Secret:
-    """What the secret is while a phase is carried out, written before a host is touched. The same when done again.
+    """Return the secret's state during a phase, to be written before any host changes. This is idempotent.
 
-    Raises SecretsError when it is not this phase's turn, or when another run has taken the rotation over.
+    Raises SecretsError if this is not the next phase, or if another run has taken over the rotation.
     """
     journal = _mine(path, secret, run)
     if remaining(secret)[:1] != (phase,):
-        raise SecretsError(f"{path}: after '{journal.phase}' comes {remaining(secret)[:1] or 'the end'}, not '{phase}'")
+        raise SecretsError(
+            f"{path}: '{journal.phase}' is followed by {remaining(secret)[:1] or 'the end'}, not '{phase}'"
+        )
     secret = replace(secret, journal=replace(journal, until=run.until))
     if phase == "switched" and secret.next is not None:
         return replace(
@@ -153,58 +155,58 @@ def enter(path: str, secret: Secret, phase: str, run: Run) -> Secret:
 
 
 def finish(path: str, secret: Secret, phase: str, run: Run) -> Secret:
-    """The secret after a phase was carried out on every host that it concerns."""
+    """Return the secret's state after a phase has completed on every affected host."""
     entered = enter(path, secret, phase, run)
     if replace(entered, journal=None) != replace(secret, journal=None):
-        raise SecretsError(f"{path}: the phase '{phase}' was never entered, so it can't be finished")
+        raise SecretsError(f"{path}: the phase '{phase}' was never entered, so it cannot be finished")
     return replace(entered, journal=replace(_journal(path, entered), phase=phase))
 
 
 def close(path: str, secret: Secret, run: Run) -> Secret:
-    """Forget the old value. Raises SecretsError before it is proved to be refused."""
+    """Delete the old value. Raises SecretsError if it has not yet been verified as rejected."""
     _mine(path, secret, run)
     if remaining(secret):
-        raise SecretsError(f"{path}: can't be closed before {', '.join(remaining(secret))}")
+        raise SecretsError(f"{path}: cannot be closed before {', '.join(remaining(secret))}")
     return replace(secret, retired=None, journal=None)
 
 
 def abort(path: str, secret: Secret, run: Run) -> Secret:
-    """Turn the rotation round: back to the value from before it. The phases that are left then undo it.
+    """Reverse the rotation, so that the remaining phases roll back to the old value.
 
-    Raises SecretsError when there is none, or when the old value is refused already.
+    Raises SecretsError if no rotation is in progress, or if the old value is already rejected.
     """
-    taken = take(path, secret, run)
-    journal = _journal(path, taken)
+    leased = take(path, secret, run)
+    journal = _journal(path, leased)
     if journal.back:
-        return taken
-    if taken.retired is not None:
+        return leased
+    if leased.retired is not None:
         raise SecretsError(
-            f"{path}: the old value is refused already, so there is no way back; finish this rotation, "
-            "and begin another one"
+            f"{path}: the old value is already rejected, so rollback is not possible; finish this rotation, "
+            "then start another one"
         )
-    if taken.previous is None:
-        # Nobody uses the new value yet: it goes as an old one goes that is drained.
-        return replace(taken, next=None, retired=taken.next, journal=replace(journal, back=True, phase="drained"))
+    if leased.previous is None:
+        # The new value is not in use yet, so retire it like a drained old value.
+        return replace(leased, next=None, retired=leased.next, journal=replace(journal, back=True, phase="drained"))
     return replace(
-        taken,
-        current=taken.previous,
-        previous=taken.current,
-        slot=taken.other_slot,
+        leased,
+        current=leased.previous,
+        previous=leased.current,
+        slot=leased.other_slot,
         created=journal.before,
         journal=replace(journal, back=True, phase="verified", switched=stamp(run.now)),
     )
 
 
 def due(secret: Secret, now: datetime) -> bool:
-    """Whether its lifetime is over, or its rotation under way. Without a lifetime it never is due by itself."""
+    """Return whether the secret's lifetime has passed or it is being rotated. Without a lifetime it never expires."""
     if secret.journal:
         return True
-    at = next_rotation(secret)
-    return at is not None and at <= now
+    due_at = next_rotation(secret)
+    return due_at is not None and due_at <= now
 
 
 def next_rotation(secret: Secret) -> datetime | None:
-    """When the secret's lifetime is over; None for one that has none, or is never rotated."""
+    """Return when rotation is due, or None if the secret has no lifetime or is never rotated."""
     policy = secret.policy
     if policy is None or policy.lifetime is None or policy.rotation == "none" or not secret.created:
         return None
@@ -213,7 +215,7 @@ def next_rotation(secret: Secret) -> datetime | None:
 
 @dataclass(frozen=True)
 class Account:
-    """A user and a password that the service has to accept; login False: the user is there, and can't log in."""
+    """A user and password that the service must accept. If login is False, the user exists but cannot log in."""
 
     user: str
     password: str | None
@@ -221,15 +223,15 @@ class Account:
 
 
 def alternates(secret: Secret) -> bool:
-    """Whether the secret stands for two users."""
+    """Return whether the secret alternates between two users."""
     return secret.policy is not None and secret.policy.rotation == "alternate"
 
 
 def accounts(user: str, secret: Secret, *, own: bool = False) -> list[Account]:
-    """The users that a secret stands for: of one that alternates `<user>_a` and `<user>_b`, else the user itself.
+    """Return a secret's users: `<user>_a` and `<user>_b` if it alternates, otherwise the user itself.
 
-    Both are always there, so that grants and drops are never part of a rotation. own: a user that services have among
-    themselves; the first of the two bears the plain name, which it had before there was a second one.
+    Both users always exist, so a rotation never involves grants or drops. own: a user that services use internally.
+    The first of its two users has no suffix, for compatibility with sites that had only one.
     """
     if not alternates(secret):
         return [Account(user, secret.current)]
@@ -242,9 +244,9 @@ def accounts(user: str, secret: Secret, *, own: bool = False) -> list[Account]:
 
 
 def credential(user: str, secret: Secret, version: str = "current", *, own: bool = False) -> Account | None:
-    """What a client logs in with; version is one of a secret's. None when the secret does not have it.
+    """Return a client's credential for a version of the secret, or None if the secret lacks that version.
 
-    The next value of a secret that is replaced is none yet: its service has not heard of it. own: as in accounts.
+    With `rotation: replace`, `next` returns None, because the service does not accept it yet. own: see `accounts`.
     """
     password = getattr(secret, version)
     if password is None or (version == "next" and secret.policy and secret.policy.rotation == "replace"):
@@ -259,40 +261,40 @@ def _named(user: str, slot: str, own: bool) -> str:
 
 
 def passwords(secret: Secret) -> list[str]:
-    """The values that a service which knows several at once has to accept, the current one first."""
+    """Return the values that a service with several valid values must accept, the current one first."""
     return secret.accepted()
 
 
 def selected(
     held: Mapping[str, Secret], names: Iterable[str], now: datetime, served: Container[str], *, only_due: bool = False
 ) -> dict[str, Secret]:
-    """Of the secrets by path those that are to be rotated: the named ones, or all that are due.
+    """Select the secrets to rotate, by path: either the named ones or all that are due.
 
-    served: those that a service of the house puts in force. Raises SecretsError that lists what can be rotated when a
-    name is none of them.
+    served: the secrets that a Holdfast service applies. If a named secret cannot be rotated, this raises SecretsError
+    that lists those that can.
     """
-    can = {path: secret for path, secret in held.items() if not obstacle(secret, served=path in served)}
+    rotatable = {path: secret for path, secret in held.items() if not obstacle(secret, served=path in served)}
     if only_due:
-        return {path: secret for path, secret in can.items() if due(secret, now)}
-    wanted = list(dict.fromkeys(names))
-    for path in wanted:
-        if path not in can:
-            why = obstacle(held[path], served=path in served) if path in held else "is no secret of this site"
-            raise SecretsError(f"{path}: {why}; what can be rotated: {', '.join(sorted(can))}")
-    return {path: can[path] for path in wanted}
+        return {path: secret for path, secret in rotatable.items() if due(secret, now)}
+    requested = list(dict.fromkeys(names))
+    for path in requested:
+        if path not in rotatable:
+            reason = obstacle(held[path], served=path in served) if path in held else "is not a secret of this site"
+            raise SecretsError(f"{path}: {reason}; secrets that can be rotated: {', '.join(sorted(rotatable))}")
+    return {path: rotatable[path] for path in requested}
 
 
 def _journal(path: str, secret: Secret) -> Journal:
     if secret.journal is None:
-        raise SecretsError(f"{path}: no rotation of it is under way")
+        raise SecretsError(f"{path}: no rotation is in progress")
     return secret.journal
 
 
 def _mine(path: str, secret: Secret, run: Run) -> Journal:
-    """The journal, when this run is the one at work. Raises SecretsError."""
+    """Return the journal if this run holds the lease. Raises SecretsError otherwise."""
     journal = _journal(path, secret)
     if journal.controller != run.controller:
         raise SecretsError(
-            f"{path}: {journal.controller} has taken its rotation over (token {journal.token}); this run stops here"
+            f"{path}: {journal.controller} has taken over its rotation (token {journal.token}); this run stops here"
         )
     return journal

@@ -1,10 +1,10 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What hosts know of a site whose secrets are missing: secrets made anew would lock a living site out of itself.
+"""Check hosts for an existing site when secrets are missing. New secrets would lock its services out of each other.
 
-A pipeline that cleans its checkout, or a wrong `secrets_dir`, looks like a site that was never deployed. Only its hosts
-can tell the two apart.
+A clean checkout in a pipeline, or a wrong `secrets_dir`, looks like a site that was never deployed. Only the hosts can
+distinguish the two cases.
 """
 
 from __future__ import annotations
@@ -22,7 +22,7 @@ from cryptography.hazmat.primitives import hashes
 
 from ansible_collections.holdfast.platform.plugins.module_utils._cluster.give_up import Loss
 
-#: What everybody may read on a host: whom it trusts, and the directories of its services.
+#: Prints world-readable data from a host: its service directories and trusted roots.
 QUESTION = (
     "test -e /etc/holdfast || exit 0; cd /etc/holdfast && "
     "{ ls -d -- */ pki/*/; cat ca.crt pki/*/ca.crt; } 2>/dev/null; true"
@@ -31,98 +31,98 @@ QUESTION = (
 
 @dataclass(frozen=True)
 class Memory:
-    """What one host knows. ca: fingerprint of the root that it trusts, or empty. silent: why it gave no answer."""
+    """The state of one host. ca: the fingerprint of its trusted root, or empty. silent: why the query failed."""
 
     ca: str = ""
     services: frozenset[str] = frozenset()
     silent: str = ""
 
 
-def read(answer: str) -> Memory:
-    """Understand what QUESTION printed."""
-    directories, begin, roots = answer.partition("-----BEGIN CERTIFICATE-----")
+def read(output: str) -> Memory:
+    """Parse the output of QUERY_COMMAND."""
+    directories, begin, roots = output.partition("-----BEGIN CERTIFICATE-----")
     ca = ""
     if begin:
-        try:  # the first one, where a rotation has two
+        try:  # use the first root if a rotation has added a second
             ca = x509.load_pem_x509_certificate((begin + roots).encode()).fingerprint(hashes.SHA256()).hex()[:12]
         except ValueError:
             ca = "unreadable"
     services = {line.rstrip("/").split("/")[-1].replace("-", "_") for line in directories.splitlines()}
-    return Memory(ca, frozenset(services | ({"base"} if ca else set())))  # which lays ca.crt down
+    return Memory(ca, frozenset(services | ({"base"} if ca else set())))  # the base role writes ca.crt
 
 
 def losses(memories: Mapping[str, Memory], missing: Mapping[str, str], ca: str) -> list[Loss]:
-    """What would be lost if the owners that are missing got new secrets.
+    """Return what would be lost by generating new secrets for the missing owners.
 
-    memories: by host. missing: where the secrets of each owner should be. ca: the owner of the site's CA.
+    memories: the state of each host. missing: the expected location of each owner's secrets. ca: the site CA's owner.
     """
-    place = missing.get(ca) or min(missing.values())
-    found = [
-        Loss(f"secrets/{host}", f"{place}: missing, and {host}, which may know what was there, {memory.silent}")
-        for host, memory in memories.items()
-        if memory.silent
+    location = missing.get(ca) or min(missing.values())
+    all_losses = [
+        Loss(f"secrets/{host}", f"{location}: missing, and {host}, which may use the missing secrets, {state.silent}")
+        for host, state in memories.items()
+        if state.silent
     ]
     if ca in missing:
-        for known in sorted({memory.ca for memory in memories.values()} - {""}):
-            hosts = _listed(host for host, memory in memories.items() if memory.ca == known)
-            what = (
-                f"{missing[ca]}: missing, but a CA is known to {hosts}, so this site lives; a new CA and new "
-                "passwords would cut its services off from each other. Bring the secrets back, out of version control "
-                "or a backup, or say where they are (secrets_dir, secrets_backend)"
+        for fingerprint in sorted({state.ca for state in memories.values()} - {""}):
+            hosts = _listed(host for host, state in memories.items() if state.ca == fingerprint)
+            description = (
+                f"{missing[ca]}: missing, but a CA is installed on {hosts}, so this site is already deployed; a new CA "
+                "and new passwords would lock its services out of each other. Restore the secrets from version control "
+                "or a backup, or set their location (secrets_dir, secrets_backend)"
             )
-            found.append(Loss(f"secrets/{known}", what))
-        return found
-    for owner, place in missing.items():
-        members = [host for host, memory in memories.items() if owner in memory.services]
+            all_losses.append(Loss(f"secrets/{fingerprint}", description))
+        return all_losses
+    for owner, location in missing.items():
+        members = [host for host, state in memories.items() if owner in state.services]
         if members:
-            what = (
-                f"{place}: missing, but what was there is known to {_listed(members)}. Bring it back, out of version "
+            description = (
+                f"{location}: missing, but its secrets are in use on {_listed(members)}. Restore it from version "
                 "control or a backup"
             )
-            found.append(Loss(f"secrets/{memories[members[0]].ca}/{owner}", what))
-    return found
+            all_losses.append(Loss(f"secrets/{memories[members[0]].ca}/{owner}", description))
+    return all_losses
 
 
 def ask(hosts: Collection[str], hostvars: Mapping[str, Any], task: Any, play_context: Any) -> dict[str, Memory]:
-    """Ask hosts of the inventory, all at once, also those that `--limit` keeps out of the play.
+    """Query inventory hosts in parallel, including those that `--limit` excludes from the play.
 
-    task, play_context: of the action that asks; they know what the command line says of connections.
+    task, play_context: those of the calling action; they carry the connection options from the command line.
     """
     keywords = {**task.dump_attrs(), "timeout": play_context.timeout, "password": play_context.password}
-    del keywords["retries"]  # the task's own, and none of the connection's
+    del keywords["retries"]  # applies to the task, not to the connection
     connections = {
         host: _connection(host, hostvars[host], keywords, play_context) for host in hosts if host in hostvars
     }
 
-    def answer(host: str) -> Memory:
+    def query_host(host: str) -> Memory:
         if host not in connections:
-            return Memory(silent="is left out of this run")
+            return Memory(silent="is excluded from this run")
         try:
             status, out, _ = connections[host].exec_command(QUESTION, sudoable=False)
         except AnsibleError as error:
-            return Memory(silent=f"does not answer: {' '.join(str(error).split())}")
-        return read(out.decode(errors="replace")) if status == 0 else Memory(silent="can't be asked")
+            return Memory(silent=f"does not respond: {' '.join(str(error).split())}")
+        return read(out.decode(errors="replace")) if status == 0 else Memory(silent="cannot be queried")
 
     with ThreadPoolExecutor(C.DEFAULT_FORKS) as pool:
-        return dict(zip(hosts, pool.map(answer, hosts), strict=True))
+        return dict(zip(hosts, pool.map(query_host, hosts), strict=True))
 
 
 def _connection(host: str, variables: Mapping[str, Any], keywords: Mapping[str, Any], play_context: Any) -> Any:
-    """A connection as Ansible makes one for a task on that host, without `become`."""
+    """Create a connection as Ansible would for a task on the host, without `become`."""
     kind = variables.get("ansible_connection") or keywords["connection"] or C.DEFAULT_TRANSPORT
     context = play_context.copy()
     context.connection, context.remote_addr, context.become = kind, variables.get("ansible_host", host), False
     connection = connection_loader.get(kind, context)
-    known = {
+    connection_vars = {
         name: variables[name]
         for name in C.config.get_plugin_vars("connection", connection._load_name)
         if name in variables
     }
-    connection.set_options(task_keys=keywords, var_options=known)
+    connection.set_options(task_keys=keywords, var_options=connection_vars)
     return connection
 
 
 def _listed(hosts: Iterable[str]) -> str:
-    """Name three hosts at most."""
+    """List at most three hosts by name."""
     names = list(hosts)
     return ", ".join(names[:3]) + (f" and {len(names) - 3} more" if len(names) > 3 else "")

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Opening the site's secret store from a run's variables: what the lookup and the actions share."""
+"""Open the site's secrets backend from a run's variables. Shared by the lookups and action plugins."""
 
 from __future__ import annotations
 
@@ -42,77 +42,77 @@ BACKENDS = ("files", "kv")
 
 
 def open_store(variables: Mapping[str, Any], templar: Any, loader: Any) -> Store:
-    """The store that `secrets_backend` names, for one host's variables. Raises SecretsError when it can't be known."""
+    """Open the backend that `secrets_backend` selects in a host's variables. Raises SecretsError if misconfigured."""
     refuse_as_settings(variables)
     return open_backend(str(templar.template(variables.get("secrets_backend")) or "files"), variables, templar, loader)
 
 
 def open_backend(backend: str, variables: Mapping[str, Any], templar: Any, loader: Any) -> Store:
-    """One backend: that of `secrets_dir` and `secrets_vault_password_file`, or that of `secrets_kv`.
+    """Open a backend, configured by `secrets_dir` and `secrets_vault_password_file`, or by `secrets_kv`.
 
-    Raises SecretsError when neither `secrets_dir` nor an inventory directory is known, or `secrets_kv` is wrong.
+    Raises SecretsError if there is neither `secrets_dir` nor an inventory directory, or if `secrets_kv` is invalid.
     """
     if backend not in BACKENDS:
-        raise SecretsError(f"secrets_backend: is {backend!r}, it has to be one of {', '.join(BACKENDS)}")
+        raise SecretsError(f"secrets_backend: is {backend!r}, but must be one of {', '.join(BACKENDS)}")
     if backend == "kv":
-        # here, as it takes 0.3 s to load
+        # Imported lazily, because it takes 0.3 s to load.
         from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets import vault_kv  # noqa: PLC0415
 
         site = str(templar.template(variables.get("site_name")) or "site")
-        given = templar.template(variables.get("secrets_kv"))
-        return vault_kv.VaultKV(vault_kv.Settings.of(json.loads(json.dumps(given)), site))  # plain texts
+        configured = templar.template(variables.get("secrets_kv"))
+        return vault_kv.VaultKV(vault_kv.Settings.of(json.loads(json.dumps(configured)), site))  # plain strings
     directory = templar.template(variables.get("secrets_dir"))
     if not directory:
         directory = beside_site(variables, "secrets")
         if not directory:
-            raise SecretsError("secrets_dir: is not set, and this inventory has no directory to hold secrets; set it")
+            raise SecretsError("secrets_dir: is not set, and this inventory has no directory for secrets; set it")
     path = Path(str(directory)).expanduser()
-    # AWX gives each job a copy of the project there, and deletes it afterwards.
-    passing = "awx_job_id" in variables and path.absolute().is_relative_to("/runner")
-    return VaultFiles(path, passwords(variables, templar, loader), passing=passing)
+    # AWX checks out the project there for each job, and deletes it afterward.
+    ephemeral = "awx_job_id" in variables and path.absolute().is_relative_to("/runner")
+    return VaultFiles(path, passwords(variables, templar, loader), passing=ephemeral)
 
 
 def beside_site(variables: Mapping[str, Any], name: str) -> Path | None:
-    """Where the site keeps something of its own: beside its site file. None for an inventory without a directory.
+    """Return the path of a file or directory next to the site file, or None if the inventory has no directory.
 
-    Of several inventories `inventory_dir` is that of the first one that names the host; what is there already stays.
+    With several inventories, `inventory_dir` belongs to the first one that lists the host. An existing path wins.
     """
-    known = [Path(str(variables[key])) / name for key in ("site_directory", "inventory_dir") if variables.get(key)]
-    return next((path for path in known if path.exists()), known[0] if known else None)
+    candidates = [Path(str(variables[key])) / name for key in ("site_directory", "inventory_dir") if variables.get(key)]
+    return next((path for path in candidates if path.exists()), candidates[0] if candidates else None)
 
 
 def passwords(variables: Mapping[str, Any], templar: Any, loader: Any) -> Passwords:
-    """The vault passwords of the run and of `secrets_vault_password_file`."""
+    """Return the run's vault passwords and the one from `secrets_vault_password_file`."""
     file = templar.template(variables.get("secrets_vault_password_file"))
     return Passwords(loader, str(Path(str(file)).expanduser()) if file else None)
 
 
 def of_all_hosts(directory: Path, variables: Mapping[str, Any], loader: Any) -> dict[str, Any]:
-    """What all hosts of a site have, for the inventory plugin: Ansible reads most of it after the inventory.
+    """Return the variables common to all hosts, for the inventory plugin, which runs before Ansible reads most of them.
 
-    directory: of the inventory. variables: what the plugin itself gives to all hosts; group_vars/all and --extra-vars
-    come on top. Raises AnsibleError.
+    directory: the inventory directory. variables: those that the plugin sets for all hosts; group_vars/all and
+    --extra-vars override them. Raises AnsibleError.
     """
     shared = group_vars(directory, "all", loader)
-    own = {"inventory_dir": str(directory), "site_directory": str(directory)}
-    return {**own, **variables, **shared, **load_extra_vars(loader)}
+    directories = {"inventory_dir": str(directory), "site_directory": str(directory)}
+    return {**directories, **variables, **shared, **load_extra_vars(loader)}
 
 
 def group_vars(directory: Path, group: str, loader: Any) -> dict[str, Any]:
-    """What the files in `group_vars` beside an inventory say of a group. Raises AnsibleError."""
-    found: dict[str, Any] = VarsModule().get_vars(loader, str(directory), [Group(group)])
-    return found
+    """Return a group's variables from the `group_vars` next to an inventory. Raises AnsibleError."""
+    loaded: dict[str, Any] = VarsModule().get_vars(loader, str(directory), [Group(group)])
+    return loaded
 
 
 def preload(directory: Path, variables: Mapping[str, Any], loader: Any) -> None:
-    """Read every owner of a site once, before workers are forked, so that none of them has to.
+    """Cache every owner's secrets before the workers are forked, so that no worker has to read them.
 
-    For the inventory plugin, and therefore quiet: a listing needs no password, and what is wrong is told by the step
-    that needs a secret. The first two arguments are those of `of_all_hosts`.
+    The inventory plugin calls this, so errors are ignored: listing the inventory needs no password, and the task that
+    needs a secret reports the error. The first two arguments are the same as for `common_variables`.
     """
     with contextlib.suppress(SecretsError, AnsibleError):
-        known = of_all_hosts(directory, variables, loader)
-        store = open_store(known, Templar(loader, variables=known), loader)
+        all_variables = of_all_hosts(directory, variables, loader)
+        store = open_store(all_variables, Templar(loader, variables=all_variables), loader)
         for owner in store.owners():
             with contextlib.suppress(SecretsError):
                 store.read(owner)
@@ -120,9 +120,9 @@ def preload(directory: Path, variables: Mapping[str, Any], loader: Any) -> None:
 
 @contextlib.contextmanager
 def reader(variables: Mapping[str, Any], templar: Any, loader: Any) -> Iterator[Callable[[str], Secret]]:
-    """Open the site's store for a lookup: gives what reads a secret by its path, the site's own ones included.
+    """Open the backend for a lookup, and yield a function that reads a secret by path, including `site_secrets`.
 
-    Raises AnsibleError for all that is wrong with the store, a secret, or an entry that names it.
+    Raises AnsibleError for any problem with the backend, a secret, or an entry that references it.
     """
     check = bool(templar.template(variables.get("ansible_check_mode", False)))
     try:
@@ -135,9 +135,9 @@ def reader(variables: Mapping[str, Any], templar: Any, loader: Any) -> Iterator[
 
 
 def read_value(store: Store, path: str, *, version: str = "current", check: bool = False) -> str:
-    """One version of a secret. In check mode a missing current value is a placeholder of the declared shape.
+    """Return one version of a secret. In check mode, a missing current value is a placeholder in the declared format.
 
-    Raises SecretsError that names the step or the descriptor key which would make the secret.
+    Raises SecretsError that names the task or descriptor key that would create the secret.
     """
     secret = read_secret(store, path, check=check and version == "current")
     value = getattr(secret, version)
@@ -149,9 +149,9 @@ def read_value(store: Store, path: str, *, version: str = "current", check: bool
 def read_secret(
     store: Store, path: str, extra: Mapping[str, Mapping[str, Any]] | None = None, *, check: bool = False
 ) -> Secret:
-    """A secret with its versions. In check mode a missing one has a placeholder of the declared shape.
+    """Return a secret with its versions. In check mode, a missing secret has a placeholder in the declared format.
 
-    extra: the site's own declarations, for the policy of a placeholder. Raises SecretsError as `read_value` does.
+    extra: the site's own declarations, for the placeholder's policy. Raises SecretsError like `read_value`.
     """
     owner, name = split_path(path)
     secret = store.read(owner).get(name)
@@ -164,7 +164,7 @@ def read_secret(
 
 
 def declared_policy(owner: str, name: str, extra: Mapping[str, Mapping[str, Any]] | None = None) -> Policy | None:
-    """The policy in the owner's descriptor or among the site's own, or None when nothing declares the secret."""
+    """Return the policy from the owner's descriptor or the site's declarations, or None for an undeclared secret."""
     service = _catalogue().services.get(owner)
     declared = {secret.name: _policy(secret) for secret in service.secrets} if service else {}
     for key, data in (extra or {}).get(owner, {}).items():
@@ -173,17 +173,19 @@ def declared_policy(owner: str, name: str, extra: Mapping[str, Mapping[str, Any]
 
 
 def site_secrets(variables: Mapping[str, Any], templar: Any) -> dict[str, dict[str, Any]]:
-    """The secrets that the site itself declares (variable `site_secrets`), as plain texts and numbers."""
-    given: dict[str, dict[str, Any]] = json.loads(json.dumps(templar.template(variables.get("site_secrets")) or {}))
-    return given
+    """Return the site's own secret declarations (`site_secrets`), as plain strings and numbers."""
+    configured: dict[str, dict[str, Any]] = json.loads(
+        json.dumps(templar.template(variables.get("site_secrets")) or {})
+    )
+    return configured
 
 
 def declared_policies(
     groups: Mapping[str, Sequence[str]], extra: Mapping[str, Mapping[str, Any]]
 ) -> dict[str, dict[str, Policy]]:
-    """What the inventory's services and the site itself ask for: {owner: {name: policy}}.
+    """Return the policies that the inventory's services and the site declare, as {owner: {name: policy}}.
 
-    groups: the inventory's groups with their hosts; an empty group asks for nothing. extra: the site's own, as data.
+    groups: the inventory's groups with their hosts; empty groups are ignored. extra: the site's raw declarations.
     """
     catalogue = _catalogue()
     declared: dict[str, dict[str, Policy]] = {}
@@ -195,13 +197,13 @@ def declared_policies(
         for name, data in _mapping(policies, f"extra.{owner}").items():
             where = f"extra.{owner}.{check_name('a secret', name)}"
             if name in declared.get(owner, {}):
-                raise SecretsError(f"{where}: roles/{owner}/meta/service.yml declares it already; take it out of extra")
+                raise SecretsError(f"{where}: roles/{owner}/meta/service.yml already declares it; remove it from extra")
             declared.setdefault(owner, {})[name] = Policy.of(_mapping(data or {}, where), where)
     return declared
 
 
 def declared_certificates(service: str) -> dict[str, dict[str, Any]]:
-    """The certificates that a service's descriptor declares, by name, in the form in which a task would give them."""
+    """Return the certificates in a service's descriptor, by name, in the format of the task option."""
     try:
         certificates = _catalogue().certificates_of(service)
     except CatalogueError as error:
@@ -219,7 +221,7 @@ def declared_certificates(service: str) -> dict[str, dict[str, Any]]:
 
 def _mapping(value: Any, where: str) -> Mapping[str, Any]:
     if not isinstance(value, Mapping):
-        raise SecretsError(f"{where}: has to be a mapping")
+        raise SecretsError(f"{where}: must be a mapping")
     return value
 
 
@@ -236,13 +238,13 @@ def _policy(secret: SecretPolicy) -> Policy:
 
 
 def _who_makes(owner: str, name: str, policy: Policy | None) -> str:
-    """Say which step makes a secret that is missing, or what would declare it."""
-    step = "the task holdfast.platform.secrets, the first of playbooks/site.yml,"
+    """Explain which task creates a missing secret, or how to declare the secret."""
+    step = "the task holdfast.platform.secrets, the first in playbooks/site.yml,"
     if owner == "pki":
-        return f"{step} makes the site's CA"
+        return f"{step} creates the site's CA"
     if policy is not None:
-        return f"{step} makes it"
+        return f"{step} creates it"
     return (
-        f"nothing declares it: add secrets.{name} to roles/{owner}/meta/service.yml, or {owner}.{name} to that task's "
-        f"option extra; then {step} makes it"
+        f"it is not declared: add secrets.{name} to roles/{owner}/meta/service.yml, or {owner}.{name} to that task's "
+        f"option extra; then {step} creates it"
     )

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Users whom a site declares by name, each with its secret, at services where a user has one password."""
+"""Users that a site declares by name, each with a secret, for services that allow one password per user."""
 
 from __future__ import annotations
 
@@ -12,31 +12,31 @@ from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets import 
 from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.model import Secret, SecretsError
 
 
-def judged(where: str, given: Any, keys: Collection[str]) -> Mapping[str, Any]:
-    """Return a declared user, which names a secret and has known keys alone. where: what messages call it.
+def judged(where: str, declaration: Any, keys: Collection[str]) -> Mapping[str, Any]:
+    """Return a user declaration if it names a secret and has only valid keys. where: its location, for messages.
 
     Raises SecretsError.
     """
-    if not isinstance(given, Mapping) or not given.get("secret"):
-        raise SecretsError(f"{where}.secret: has to name a secret, <owner>/<name>")
-    if unknown := sorted(set(map(str, given)) - set(keys)):
-        raise SecretsError(f"{where}.{unknown[0]}: is not known; a user has {', '.join(keys)}")
-    return given
+    if not isinstance(declaration, Mapping) or not declaration.get("secret"):
+        raise SecretsError(f"{where}.secret: must name a secret as <owner>/<name>")
+    if unknown := sorted(set(map(str, declaration)) - set(keys)):
+        raise SecretsError(f"{where}.{unknown[0]}: is unknown; valid keys for a user are {', '.join(keys)}")
+    return declaration
 
 
 def accounts(
-    where: str, service: str, rights: Mapping[str, Any], path: str, secret: Secret, *, own: bool = False
+    where: str, service: str, permissions: Mapping[str, Any], path: str, secret: Secret, *, own: bool = False
 ) -> list[dict[str, Any]]:
-    """Return a user with its password; of a secret that alternates two, of whom only who may log in has one.
+    """Return the user with its password, or both users of an alternating secret. Disabled users have no password.
 
-    where: its variable and name. service: what people call it. path: of the secret. own: as in `rotation.accounts`.
-    Raises SecretsError for a secret of which the service had to know two values at once.
+    where: the user's variable and name. service: the display name. path: the secret's path. own: see
+    `rotation.accounts`. Raises SecretsError for a secret that requires the service to accept two values at once.
     """
     if secret.policy is not None and secret.policy.rotation == "dual":
         raise SecretsError(
-            f"{where}.secret: {path} is 'dual', and a user of {service} has one password: make it 'alternate'"
+            f"{where}.secret: {path} is 'dual', but {service} allows only one password per user: use 'alternate'"
         )
     return [
-        {**rights, "name": account.user} | ({"password": account.password} if account.login else {})
+        {**permissions, "name": account.user} | ({"password": account.password} if account.login else {})
         for account in rotation.accounts(where.partition(".")[2], secret, own=own)
     ]

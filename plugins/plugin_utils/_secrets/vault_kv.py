@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The other backend of secrets: the key-value engine, version 2, of Vault or OpenBao; one entry per owner.
+"""The server backend for secrets: the KV version 2 engine of Vault or OpenBao, with one entry per owner.
 
 The server's API: https://developer.hashicorp.com/vault/api-docs/secret/kv/kv-v2
 """
@@ -39,35 +39,35 @@ try:
 except ImportError as problem:
     HVAC_PROBLEM = str(problem)
 
-# Seconds that the server may take to answer; a write takes some milliseconds.
+# Request timeout in seconds. A write takes a few milliseconds.
 TIMEOUT = 10
 
-# What was read in this process or, before the fork, in its parent; and the tokens of AppRole logins.
+# Entries read by this process or, before the fork, by its parent, and the tokens from AppRole logins.
 _cache: dict[tuple[Settings, str], Mapping[str, Secret]] = {}
 _tokens: dict[Settings, str] = {}
 
-# What a run has changed stands in a file of the run's own temporary directory, for the workers that were forked from a
-# process which knows the old state. The key lives in the memory of the run's processes and nowhere else.
+# A run saves its changes to a file in its temporary directory, for workers forked from a process with a stale cache.
+# The key that encrypts the file exists only in the memory of the run's processes.
 _RUN_KEY = Fernet.generate_key()
 
 Answer = TypeVar("Answer")
 
 
 class _DeniedError(SecretsError):
-    """The token is not valid, or its policies don't allow this."""
+    """The token is invalid, or its policies do not allow the request."""
 
 
 class _GoneError(SecretsError):
-    """The server did not answer, or with an error of its own: what was asked may have been done or not."""
+    """The server did not respond or returned a server error. The request may or may not have been applied."""
 
 
 @dataclass(frozen=True)
 class Settings:
-    """Where the secrets are: the variable `secrets_kv`.
+    """The backend's settings, from the variable `secrets_kv`.
 
-    url: of the server; ca_file: what signs its certificate, without it what the machine trusts. mount, path: of the
-    entries, `<mount>/<path>/<owner>`. credentials_file: YAML, for nobody but its user, with `token`, or with `role_id`
-    and `secret_id`; without it the environment says VAULT_TOKEN, or VAULT_ROLE_ID and VAULT_SECRET_ID.
+    url: the server URL. ca_file: the CA of the server certificate; by default the system trust store. mount, path: the
+    location of the entries, `<mount>/<path>/<owner>`. credentials_file: YAML, readable only by its owner, with `token`
+    or with `role_id` and `secret_id`; by default VAULT_TOKEN, or VAULT_ROLE_ID and VAULT_SECRET_ID, are used.
     """
 
     url: str
@@ -79,62 +79,62 @@ class Settings:
 
     @classmethod
     def of(cls, data: Any, site: str) -> Settings:
-        """Read the variable; site: the default of the last part of `path`. Raises SecretsError naming the key."""
-        known = [item.name for item in fields(cls)]
+        """Parse the variable. site: the last component of the default `path`. Raises SecretsError with the key."""
+        valid_keys = [item.name for item in fields(cls)]
         if not isinstance(data, Mapping):
-            raise SecretsError(f"secrets_kv: has to be a mapping with url, and if need be {', '.join(known[1:])}")
+            raise SecretsError(f"secrets_kv: must be a mapping with url, and optionally {', '.join(valid_keys[1:])}")
         for key, value in data.items():
-            if key not in known:
-                raise SecretsError(f"secrets_kv: unknown key '{key}'; known are {', '.join(known)}")
+            if key not in valid_keys:
+                raise SecretsError(f"secrets_kv: unknown key '{key}'; valid keys are {', '.join(valid_keys)}")
             if not isinstance(value, str):
-                raise SecretsError(f"secrets_kv.{key}: has to be a text")
-        given = {key: str(value) for key, value in data.items()}
-        settings = cls(**{"url": "", "path": f"holdfast/{site}", **given})
+                raise SecretsError(f"secrets_kv.{key}: must be a string")
+        configured = {key: str(value) for key, value in data.items()}
+        settings = cls(**{"url": "", "path": f"holdfast/{site}", **configured})
         address = urlsplit(settings.url)
         if not address.hostname or not (
             address.scheme == "https" or (address.scheme == "http" and _loopback(address.hostname))
         ):
-            raise SecretsError("secrets_kv.url: has to be https://host:port; http:// only to this machine (127.0.0.1)")
+            raise SecretsError("secrets_kv.url: must be https://host:port; http:// is only for localhost (127.0.0.1)")
         for key in ("mount", "path"):
             if not getattr(settings, key).strip("/"):
-                raise SecretsError(f"secrets_kv.{key}: has to be a text that is not empty")
+                raise SecretsError(f"secrets_kv.{key}: must be a non-empty string")
         return settings
 
 
 @dataclass
 class VaultKV:
-    """The Store over a server. Nothing is asked before it is needed."""
+    """A Store backed by a server. Requests are made only on demand."""
 
     settings: Settings
     environment: Mapping[str, str] = field(default_factory=lambda: os.environ, repr=False)
     _connection: Any = field(default=None, repr=False)
 
     def describe(self, owner: str) -> str:
-        """Where this owner's secrets are, for messages."""
+        """Return the location of an owner's secrets, for messages."""
         return f"{self._mount}/{self._path(owner)} at {self.settings.url}"
 
     def read(self, owner: str) -> Mapping[str, Secret]:
-        """All secrets of an owner by name, as this run last knew them."""
-        known = self._known(owner)
-        if known is None:
-            known = _cache[self.settings, owner] = self._fetch(owner)[0]
-        return known
+        """Return all of an owner's secrets by name, from this run's cache if possible."""
+        cached = self._known(owner)
+        if cached is None:
+            cached = _cache[self.settings, owner] = self._fetch(owner)[0]
+        return cached
 
     @contextlib.contextmanager
     def transaction(self, owner: str) -> Iterator[MutableMapping[str, Secret]]:
-        """Read the entry; write the mapping when the block ends without an exception and it changed.
+        """Read the entry, and write the mapping if it changed and the block raised no exception.
 
-        Raises ConflictError when the entry has another version by then.
+        Raises ConflictError if the entry's version has changed in the meantime.
         """
         before, version = self._fetch(owner)
-        held = dict(before)
-        yield held
-        if held != before:
-            self._write(owner, held, version)
-        self._remember(owner, held)
+        stored = dict(before)
+        yield stored
+        if stored != before:
+            self._write(owner, stored, version)
+        self._remember(owner, stored)
 
     def owners(self) -> list[str]:
-        """Who has secrets here, sorted."""
+        """Return the sorted names of the owners that have secrets."""
         try:
             body = self._ask("", lambda client: client.secrets.kv.v2.list_secrets(self._path(), self._mount))
         except hvac.exceptions.InvalidPath:
@@ -143,7 +143,7 @@ class VaultKV:
         return sorted(key for key in body["data"]["keys"] if NAME.fullmatch(key))
 
     def remove(self, owner: str) -> None:
-        """Take away the owner's entry with all of its versions."""
+        """Delete the owner's entry with all of its versions."""
         path = self._path(owner)
         self._ask(
             owner, lambda client: client.secrets.kv.v2.delete_metadata_and_all_versions(path, mount_point=self._mount)
@@ -159,7 +159,7 @@ class VaultKV:
         return base if owner is None else f"{base}/{check_name('an owner of secrets', owner)}"
 
     def _fetch(self, owner: str) -> tuple[dict[str, Secret], int]:
-        """The secrets that the server has, and the version of their entry; 0 when there is none."""
+        """Fetch an owner's secrets and the entry's version, which is 0 if the entry does not exist."""
         path, where = self._path(owner), self.describe(owner)
         try:
             body = self._ask(
@@ -169,22 +169,23 @@ class VaultKV:
                 ),
             )
         except hvac.exceptions.InvalidPath as error:
-            gone = ((error.json or {}).get("data") or {}).get("metadata")
-            if gone:
+            deleted = ((error.json or {}).get("data") or {}).get("metadata")
+            if deleted:
                 raise SecretsError(
-                    f"{where}: version {gone['version']} was deleted; nothing was changed. Bring it back with "
-                    f"`vault kv undelete -mount={self._mount} -versions={gone['version']} {path}`, or, when it is "
-                    "destroyed, an earlier one with `vault kv rollback`; `vault kv metadata delete` when none is wanted"
+                    f"{where}: version {deleted['version']} was deleted; nothing was changed. Restore it with "
+                    f"`vault kv undelete -mount={self._mount} -versions={deleted['version']} {path}`. If it was "
+                    "destroyed, restore an earlier version with `vault kv rollback`. If you need no version, use "
+                    "`vault kv metadata delete`"
                 ) from None
             self._check_mount()
             return {}, 0
         try:
             content, version = dict(body["data"]["data"].items()), int(body["data"]["metadata"]["version"])
         except (AttributeError, KeyError, TypeError, ValueError):
-            raise SecretsError(f"{where}: the answer is none of a key-value engine of version 2") from None
+            raise SecretsError(f"{where}: the response is not from a KV version 2 engine") from None
         for name in content:
             if NAME.fullmatch(name) is None:
-                raise SecretsError(f"{where}: {name!r} is no name of a secret; correct the entry")
+                raise SecretsError(f"{where}: {name!r} is not a valid secret name; correct the entry")
         return {name: Secret.of(entry, f"{where}: {name}") for name, entry in content.items()}, version
 
     def _write(self, owner: str, held: Mapping[str, Secret], version: int) -> None:
@@ -200,43 +201,45 @@ class VaultKV:
         except hvac.exceptions.InvalidRequest as error:
             if "check-and-set" in str(error):
                 raise ConflictError(
-                    f"{where}: another run changed it meanwhile (it was version {version}); nothing of this run was "
-                    "written there, run again when the other one is done"
+                    f"{where}: another run changed it concurrently (it was version {version}); this run wrote nothing "
+                    "to it, run again when the other run is done"
                 ) from None
-            raise SecretsError(f"{where}: the server refuses what is written: {error.args[0]}") from None
+            raise SecretsError(f"{where}: the server rejected the write: {error.args[0]}") from None
         except hvac.exceptions.InvalidPath:
-            raise SecretsError(f"{where}: there is no such place to write to; look at secrets_kv.mount") from None
+            raise SecretsError(f"{where}: the path to write to does not exist; check secrets_kv.mount") from None
         except _GoneError as error:
             self._look_again(owner, held, error)
 
     def _look_again(self, owner: str, held: Mapping[str, Secret], error: _GoneError) -> None:
-        """After a write without an answer: find out what became of it."""
+        """Determine whether a write that got no response was applied."""
         try:
-            found = self._fetch(owner)[0]
+            actual = self._fetch(owner)[0]
         except SecretsError:
             raise SecretsError(
-                f"{error}. It went away while the entry was written: that is as it was, or as it was to be, never a "
-                "part of either. Run again when the server answers"
+                f"{error}. The server became unavailable during the write: the entry has either its old or its new "
+                "contents, never a mix. Run again when the server responds"
             ) from None
-        if found != held:
+        if actual != held:
             raise SecretsError(f"{error}. Nothing was written; run again") from None
 
     def _check_mount(self) -> None:
-        """Raise SecretsError unless there is an engine that keeps versions. Asked only when something is missing."""
+        """Raise SecretsError unless the mount is a KV version 2 engine. Called only when a path is missing."""
         body: Any = None
-        # For a place that doesn't exist, the answer is that it is forbidden.
+        # The server responds with "forbidden" for a mount that does not exist.
         with contextlib.suppress(hvac.exceptions.InvalidPath, _DeniedError):
             body = self._ask("", lambda client: client.adapter.get(f"/v1/sys/internal/ui/mounts/{self._mount}"))
-        found = body["data"] if body else {}
-        if found.get("type") != "kv" or (found.get("options") or {}).get("version") != "2":
-            what = f"{found['type']}, or one of version 1" if found else "nothing that this token may use"
+        mount_info = body["data"] if body else {}
+        if mount_info.get("type") != "kv" or (mount_info.get("options") or {}).get("version") != "2":
+            description = (
+                f"{mount_info['type']}, or a version 1 engine" if mount_info else "nothing that this token may use"
+            )
             raise SecretsError(
-                f"secrets_kv.mount: at '{self._mount}' of {self.settings.url} is no key-value engine of version 2 "
-                f"but {what}; `vault secrets enable -path={self._mount} -version=2 kv` makes one"
+                f"secrets_kv.mount: '{self._mount}' at {self.settings.url} is not a KV version 2 engine "
+                f"(found {description}); create one with `vault secrets enable -path={self._mount} -version=2 kv`"
             )
 
     def _known(self, owner: str) -> Mapping[str, Secret] | None:
-        """What this run knows of an owner without asking."""
+        """Return an owner's cached secrets, or None if this run has not read them."""
         try:
             plain = json.loads(Fernet(_RUN_KEY).decrypt(self._file(owner).read_bytes()))
         except (OSError, InvalidToken):
@@ -244,14 +247,14 @@ class VaultKV:
         return {name: Secret.of(entry, name) for name, entry in plain.items()}
 
     def _remember(self, owner: str, held: Mapping[str, Secret]) -> None:
-        """Let all workers of this run know what an owner has now."""
+        """Update the cache of an owner's secrets for all workers of this run."""
         if self._known(owner) == held:
             return
         _cache[self.settings, owner] = dict(held)
         data = json.dumps({name: secret.as_data() for name, secret in held.items()}).encode()
         file = self._file(owner)
         part = file.with_suffix(f".{os.getpid()}")
-        with contextlib.suppress(OSError):  # then they ask the server
+        with contextlib.suppress(OSError):  # on failure, the workers query the server
             file.unlink(missing_ok=True)
             descriptor = os.open(part, os.O_WRONLY | os.O_CREAT | os.O_TRUNC, 0o600)
             with os.fdopen(descriptor, "wb") as stream:
@@ -263,13 +266,13 @@ class VaultKV:
         return Path(str(C.DEFAULT_LOCAL_TMP)) / f"holdfast-{name}.secrets"
 
     def _ask(self, owner: str, call: Callable[[Any], Answer]) -> Answer:
-        """One question to the server. Raises SecretsError, _GoneError, or hvac's InvalidPath and InvalidRequest."""
+        """Send one request. Raises SecretsError, _UnavailableError, or hvac's InvalidPath and InvalidRequest."""
         where = self.describe(owner) if owner else f"{self._mount}/{self._path()} at {self.settings.url}"
         try:
             try:
                 return call(self._client())
             except hvac.exceptions.Forbidden:
-                # A token of AppRole lives shorter than a long run.
+                # An AppRole token can expire during a long run.
                 if _tokens.pop(self.settings, None) is None:
                     raise
                 self._connection = None
@@ -279,55 +282,55 @@ class VaultKV:
         except hvac.exceptions.Forbidden:
             raise _DeniedError(f"{where}: permission denied. {self._why_forbidden()}. Nothing was changed") from None
         except hvac.exceptions.VaultDown:
-            raise _GoneError(f"{where}: the server is sealed, or can't work; `vault status` tells") from None
+            raise _GoneError(f"{where}: the server is sealed or out of service; check `vault status`") from None
         except hvac.exceptions.VaultNotInitialized:
-            raise SecretsError(f"{where}: the server was never initialized; `vault status` tells") from None
+            raise SecretsError(f"{where}: the server was never initialized; check `vault status`") from None
         except hvac.exceptions.VaultError as error:
-            raise _GoneError(f"{where}: the server has a problem of its own: {error.args[0]}") from None
+            raise _GoneError(f"{where}: the server returned an error: {error.args[0]}") from None
         except requests.exceptions.SSLError as error:
             raise SecretsError(
-                f"{where}: the server's certificate is not one that secrets_kv.ca_file vouches for: {_reason(error)}"
+                f"{where}: the server's certificate cannot be verified with secrets_kv.ca_file: {_reason(error)}"
             ) from None
-        except OSError as error:  # of requests, of the network, or ca_file is not there
-            raise _GoneError(f"{where}: the server does not answer: {_reason(error)}") from None
+        except OSError as error:  # a requests or network error, or a missing ca_file
+            raise _GoneError(f"{where}: the server does not respond: {_reason(error)}") from None
 
     def _why_forbidden(self) -> str:
-        """Tell a token that is not valid from a policy that is too narrow."""
+        """Distinguish an invalid token from an overly restrictive policy."""
         try:
             self._client().auth.token.lookup_self()
         except (hvac.exceptions.Forbidden, SecretsError):
-            return "The token is not valid, or not any more"
+            return "The token is invalid or has expired"
         except (hvac.exceptions.VaultError, OSError):
-            return "The token is not valid, or its policy does not allow this"
+            return "The token is invalid, or its policy does not allow this"
         return (
-            f"The token is valid, its policies don't allow this: {self._mount}/data/{self._path()}/* needs create, "
-            f"read and update, {self._mount}/metadata/{self._path()} list"
+            f"The token is valid, but its policies do not allow this: {self._mount}/data/{self._path()}/* needs "
+            f"create, read and update, and {self._mount}/metadata/{self._path()} needs list"
         )
 
     def _client(self) -> Any:
-        """A connection of this process, with a token."""
+        """Return this process's authenticated client."""
         if HVAC_PROBLEM:
             raise SecretsError(f"secrets_backend: kv needs the Python library hvac: {HVAC_PROBLEM}; pip install hvac")
         if self._connection is None:
             settings = self.settings
-            given = self._credentials()
+            credentials = self._credentials()
             verify: bool | str = str(Path(settings.ca_file).expanduser()) if settings.ca_file else True
             host = urlsplit(settings.url).hostname or ""
             client = hvac.Client(
                 url=settings.url,
-                # A proxy would read what goes to this machine in clear text, the token first.
+                # Bypass proxies for localhost: they would see the plaintext traffic, including the token.
                 proxies={"no_proxy": host} if _loopback(host) else None,
-                token=given.get("token") or _tokens.get(settings, ""),
+                token=credentials.get("token") or _tokens.get(settings, ""),
                 verify=verify,
                 timeout=TIMEOUT,
                 namespace=settings.namespace or None,
             )
             if not client.token:
                 try:
-                    client.auth.approle.login(given["role_id"], given["secret_id"])
+                    client.auth.approle.login(credentials["role_id"], credentials["secret_id"])
                 except (hvac.exceptions.InvalidRequest, hvac.exceptions.Forbidden) as error:
                     raise SecretsError(
-                        f"{settings.url}: AppRole refuses role_id and secret_id: {error.args[0]}"
+                        f"{settings.url}: AppRole rejected role_id and secret_id: {error.args[0]}"
                     ) from None
                 except hvac.exceptions.InvalidPath:
                     raise SecretsError(f"{settings.url}: has no AppRole at auth/approle") from None
@@ -336,16 +339,16 @@ class VaultKV:
         return self._connection
 
     def _credentials(self) -> dict[str, str]:
-        """`token`, or `role_id` and `secret_id`. Raises SecretsError naming what would be right."""
+        """Return `token`, or `role_id` and `secret_id`. Raises SecretsError that explains the fix."""
         if not self.settings.credentials_file:
             names = {"token": "VAULT_TOKEN", "role_id": "VAULT_ROLE_ID", "secret_id": "VAULT_SECRET_ID"}
-            given = {key: self.environment[name] for key, name in names.items() if self.environment.get(name)}
-            if "token" not in given and len(given) < 2:
+            credentials = {key: self.environment[name] for key, name in names.items() if self.environment.get(name)}
+            if "token" not in credentials and len(credentials) < 2:
                 raise SecretsError(
-                    f"{self.settings.url}: there are no credentials; set secrets_kv.credentials_file, or VAULT_TOKEN, "
+                    f"{self.settings.url}: no credentials found; set secrets_kv.credentials_file, or VAULT_TOKEN, "
                     "or VAULT_ROLE_ID and VAULT_SECRET_ID in the environment"
                 )
-            return given
+            return credentials
         path = Path(self.settings.credentials_file).expanduser()
         where = f"secrets_kv.credentials_file: {path}"
         try:
@@ -353,14 +356,14 @@ class VaultKV:
                 mode = os.fstat(file.fileno()).st_mode & 0o777
                 content = yaml.safe_load(file.read())
         except OSError as error:
-            raise SecretsError(f"{where}: can't be read: {error.strerror}") from None
-        except yaml.YAMLError:  # whose text would quote the file
-            raise SecretsError(f"{where}: is no valid YAML") from None
+            raise SecretsError(f"{where}: cannot be read: {error.strerror}") from None
+        except yaml.YAMLError:  # its message would quote the file
+            raise SecretsError(f"{where}: is not valid YAML") from None
         if mode & 0o077:
-            raise SecretsError(f"{where}: others can read it (mode {mode:03o}); chmod 600")
+            raise SecretsError(f"{where}: is readable by other users (mode {mode:03o}); chmod 600")
         keys = set(content) if isinstance(content, dict) else set()
         if keys not in ({"token"}, {"role_id", "secret_id"}) or not all(isinstance(v, str) for v in content.values()):
-            raise SecretsError(f"{where}: has to be a mapping with token, or with role_id and secret_id, of texts")
+            raise SecretsError(f"{where}: must be a mapping of strings, with token or with role_id and secret_id")
         return dict(content)
 
 
@@ -372,7 +375,7 @@ def _loopback(host: str) -> bool:
 
 
 def _reason(error: BaseException) -> str:
-    """The innermost reason of an error of the network, without the names of classes around it."""
+    """Return the root cause of a network error, without the names of the wrapping exception classes."""
     inner: Any = error
     while True:
         deeper = inner.__cause__ or getattr(inner, "reason", None) or (inner.args[0] if inner.args else None)

@@ -1,8 +1,8 @@
 ---
-# What the programs of a host log in with, a list; the keys are those of ansible-doc holdfast.platform.credentials.
+# Credential files for the host's applications. For the keys of each entry, see ansible-doc holdfast.platform.credentials.
 credentials_files: []
 
 # Rotation
 # --------
-# Phase that the verb `rotate` carries out; playbooks/rotate.yml sets it.
+# Phase that the rotate entry point runs. Set by playbooks/rotate.yml.
 credentials_rotation_phase: "{{ rotation_phase | default('added') }}"

@@ -1,17 +1,17 @@
 ---
 argument_specs:
   main:
-    short_description: Lay down what the programs of a host log in with
+    short_description: Write the credential files of a host's applications
     description: The variables of defaults/main.yml, with their types.
     options:
       credentials_files:
-        description: Files with user and password for programs. The keys of each are those of the module credentials (ansible-doc
-          holdfast.platform.credentials).
+        description: Credential files for the host's applications. For the keys of each entry, see ansible-doc
+          holdfast.platform.credentials.
         type: list
         elements: dict
         default: []
       credentials_rotation_phase:
-        description: Phase that the verb rotate carries out.
+        description: Phase that the rotate entry point runs. Set by playbooks/rotate.yml.
         type: str
         choices:
           - added
@@ -21,10 +21,10 @@ argument_specs:
           - retired
         default: added
   verify:
-    short_description: Log in with them
-    description: Reads only. Takes the variables of the entry point main.
+    short_description: Test the application credentials by logging in
+    description: Read-only. Takes the same variables as the main entry point.
     options: {}
   rotate:
-    short_description: The part of a host's own programs in a rotation
-    description: Takes the variables of the entry point main. Can be run any number of times.
+    short_description: Run one rotation phase for a host's applications
+    description: Takes the same variables as the main entry point. Idempotent.
     options: {}

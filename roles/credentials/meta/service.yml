@@ -1,8 +1,8 @@
 ---
-# What the rest of the house knows of the credentials that a host's own programs use.
+# Service descriptor for the credential files of a host's applications.
 kind: stateless
 everywhere: true
-after: [elasticsearch]    # which makes the users that API keys are made by
+after: [elasticsearch]    # creates the users that own the API keys
 units: []
 verbs: [main, verify, rotate]
-last: [rotate]    # services take a new value before who uses it does
+last: [rotate]    # services must accept a new value before their clients use it

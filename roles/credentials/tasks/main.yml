@@ -1,5 +1,5 @@
 ---
-- name: Lay down what the programs of this host log in with
+- name: Write the application credential files
   holdfast.platform.credentials:
     credentials: "{{ lookup('holdfast.platform.credentials', credentials_files) }}"
   when: credentials_files | length > 0

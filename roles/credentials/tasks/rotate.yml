@@ -1,6 +1,6 @@
 ---
-# Programs learn of a new value only after it was tried from their own host, and the old one is given up only when it is refused there.
-- name: Try the new values from here
+# Applications get a new value only after it was tested from their own host. The old value is deleted only after it is rejected there.
+- name: Test the new credentials from this host
   holdfast.platform.credentials:
     state: accepted
     credentials: "{{ __credentials_new }}"
@@ -8,11 +8,11 @@
   vars:
     __credentials_new: "{{ lookup('holdfast.platform.credentials', credentials_files, phase='verified', version='next') }}"
 
-- name: Let the programs of this host use the new values
+- name: Switch this host's applications to the new credentials
   ansible.builtin.import_tasks: main.yml
   when: credentials_rotation_phase == 'switched'
 
-- name: Make sure that the old values are refused
+- name: Verify that the old credentials are rejected
   holdfast.platform.credentials:
     state: refused
     credentials: "{{ __credentials_old }}"

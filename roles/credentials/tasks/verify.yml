@@ -1,6 +1,6 @@
 ---
-# A login is tried at every member, so the services that `verify` leaves out for an unreachable host are left out here too.
-- name: Log in with what the programs of this host log in with
+# Logins are tested against every member, so services that `verify` skips because of an unreachable host are skipped here too.
+- name: Log in with the application credentials
   holdfast.platform.credentials:
     state: accepted
     credentials: "{{ lookup('holdfast.platform.credentials', credentials_files | rejectattr('secret', 'match', __credentials_skipped) | list) }}"

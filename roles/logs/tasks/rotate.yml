@@ -1,9 +1,9 @@
 ---
-- name: Let in who may log in now
+- name: Apply the currently valid passwords
   ansible.builtin.import_tasks: main.yml
   when: logs_rotation_phase in ['added', 'switched', 'retired']
 
-- name: Try the new passwords from here
+- name: Test the new passwords from this host
   holdfast.platform.credentials:
     state: accepted
     credentials: "{{ __logs_new }}"
@@ -11,7 +11,7 @@
   vars:
     __logs_new: "{{ lookup('holdfast.platform.credentials', __logs_logins, phase='verified', version='next') }}"
 
-- name: Make sure that the old ones are refused
+- name: Verify that the old passwords are rejected
   holdfast.platform.credentials:
     state: refused
     credentials: "{{ __logs_old }}"
