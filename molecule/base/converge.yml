@@ -3,12 +3,12 @@
   hosts: all
   gather_facts: false
   tasks:
-    - name: Create the secrets that are missing
+    - name: Generate the missing secrets
       holdfast.platform.secrets:
         extra: "{{ site_secrets | default({}) }}"
       run_once: true
 
-- name: Base
+- name: Apply the base role
   hosts: base
   gather_facts: false
   become: true

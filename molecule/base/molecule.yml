@@ -1,5 +1,5 @@
 ---
-# The foundation of a host, and what happens when somebody gets it wrong.
+# The base host configuration, and how the role handles invalid settings.
 scenario:
   name: base
   # Check mode and second runs are covered by the scenarios `smoke`, `full` and `site`.

@@ -1,5 +1,5 @@
 ---
-- name: Get it wrong on purpose
+- name: Run the fault tests
   ansible.builtin.import_playbook: ../shared/testinfra.yml
   vars:
     testinfra_directory: faults

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The controller's half of `assess`: what to look for, the judgement, and the table."""
+"""The controller side of `assess`: builds the request, evaluates the host's facts and prints the report."""
 
 from __future__ import annotations
 
@@ -37,29 +37,31 @@ display = Display()
 class ActionModule(ActionBase):
     """Action `holdfast.platform.assess`."""
 
-    _requires_connection = False  # what works on a host connects by itself
+    _requires_connection = False  # the states that run on a host connect on demand
 
     def run(self, tmp: str | None = None, task_vars: dict[str, Any] | None = None) -> dict[str, Any]:
-        """Do what `state` says."""
+        """Run the operation that `state` selects."""
         result: dict[str, Any] = super().run(tmp, task_vars)
-        _, given = self.validate_argument_spec(ARGUMENTS)
-        if given["state"] == "told":
-            return result | self._tell(given)
+        _, arguments = self.validate_argument_spec(ARGUMENTS)
+        if arguments["state"] == "told":
+            return result | self._tell(arguments)
         try:
-            if given["state"] == "ours":
-                return result | self._ours(task_vars or {}, given["service"])
-            return result | self._look(task_vars or {}, founding=given["founding"])
+            if arguments["state"] == "ours":
+                return result | self._ours(task_vars or {}, arguments["service"])
+            return result | self._look(task_vars or {}, founding=arguments["founding"])
         except InvalidError as error:
             raise AnsibleActionFail(str(error)) from error
 
     def _look(self, variables: Mapping[str, Any], *, founding: bool) -> dict[str, Any]:
-        """Look at the host, and judge. Without `founding` a host that can't be looked at is a finding, no failure."""
-        known = catalogue.load(check=False)
+        """Inspect and evaluate the host. Without `founding`, a failed inspection is a finding and not an error."""
+        service_catalogue = catalogue.load(check=False)
         inventory = Inventory(variables, self._templar)
-        asked = plays.asked(known, context.CLIARGS.get("tags", ())) - {*context.CLIARGS.get("skip_tags", ())}
-        asked &= plays.DEPLOYED or asked
+        requested = plays.asked(service_catalogue, context.CLIARGS.get("tags", ())) - {
+            *context.CLIARGS.get("skip_tags", ())
+        }
+        requested &= plays.DEPLOYED or requested
         name = str(variables["inventory_hostname"])
-        site, services = wanted.wanted(known, inventory, asked, name)
+        site, services = wanted.wanted(service_catalogue, inventory, requested, name)
         key = settled.new_key() if founding else ""
         module = {
             "founding": founding,
@@ -67,70 +69,83 @@ class ActionModule(ActionBase):
             "peers": wanted.peers(site.site, name),
             "key": key,
         }
-        began = time.time()
+        started = time.time()
         try:
-            done = self._execute_module("holdfast.platform.assess", module_args=module, task_vars=variables)
-        except AnsibleError as error:  # no way in, or no password for sudo
+            response = self._execute_module("holdfast.platform.assess", module_args=module, task_vars=variables)
+        except AnsibleError as error:  # the login failed, or the sudo password is missing
             if founding:
                 raise
             return {"changed": False, "rows": [asdict(judge.unreachable(str(error)))]}
-        ended = time.time()
-        settled.keep(name, key, done.pop("settled", {}))
-        if done.get("failed"):
+        finished = time.time()
+        settled.keep(name, key, response.pop("settled", {}))
+        if response.get("failed"):
             if founding:
-                return dict(done)
-            return {"changed": False, "rows": [asdict(judge.unreachable(str(done.get("msg", done))))]}
-        told = {"changed": False, "known": done["known"], "name": done["name"]}
-        if "seen" not in done:
-            return {**told, "rows": []}
-        given = [inventory.setting(name, "") for name in ("mirror_directory", "mirror_lock")]
-        rows = judge.judge(site.without(done["known"]), done["seen"], began, ended)
-        rows += programs.missing(services, done["known"], done["seen"]["system"]["machine"], *given)
-        told |= {"rows": [asdict(row) for row in rows], "seen": done["seen"]}
+                return dict(response)
+            return {"changed": False, "rows": [asdict(judge.unreachable(str(response.get("msg", response))))]}
+        result = {"changed": False, "known": response["known"], "name": response["name"]}
+        if "seen" not in response:
+            return {**result, "rows": []}
+        mirror_settings = [inventory.setting(name, "") for name in ("mirror_directory", "mirror_lock")]
+        rows = judge.judge(site.without(response["known"]), response["seen"], started, finished)
+        rows += programs.missing(services, response["known"], response["seen"]["system"]["machine"], *mirror_settings)
+        result |= {"rows": [asdict(row) for row in rows], "seen": response["seen"]}
         if founding:
-            told["packages"] = packages.together(services, done["seen"], variables, self._templar, self._loader)
-        return told
+            result["packages"] = packages.together(services, response["seen"], variables, self._templar, self._loader)
+        return result
 
     def _ours(self, variables: Mapping[str, Any], only: str) -> dict[str, Any]:
-        """Refuse a host with a server of others. Services that share data count as one, such as Kubernetes' nodes."""
-        known = catalogue.load(check=False)
+        """Fail if the host has an unmanaged server. Services that share data, like Kubernetes nodes, count as one."""
+        service_catalogue = catalogue.load(check=False)
         services = {
             name: {"data": list(service.data), "files": [], "requires": {}}
-            for name, service in known.services.items()
+            for name, service in service_catalogue.services.items()
             if name in variables["group_names"]
-            if {*service.data} & {*known.service(only or name).data} and wanted.is_known_by_files(service)
+            if {*service.data} & {*service_catalogue.service(only or name).data} and wanted.is_known_by_files(service)
         }
         if not services:
             return {"changed": False, "round_trips": 0}
         module = {"founding": True, "services": services}
         try:
-            done = self._execute_module("holdfast.platform.assess", module_args=module, task_vars=variables)
+            response = self._execute_module("holdfast.platform.assess", module_args=module, task_vars=variables)
         except AnsibleConnectionFailure:
             return {"changed": False}
-        if places := sorted({place for found in done.get("seen", {}).get("data", {}).values() for place in found}):
+        if directories := sorted(
+            {
+                directory
+                for service_data in response.get("seen", {}).get("data", {}).values()
+                for directory in service_data
+            }
+        ):
             raise AnsibleActionFail(
-                f"nothing was changed: the data in {', '.join(places)} are of a server that the site has not set up; "
-                "`holdfast assess` says what to do, or leave this host out with --limit"
+                f"nothing was changed: the data in {', '.join(directories)} belongs to a server that the site does not "
+                "manage; run `holdfast assess` for the remedy, or exclude this host with --limit"
             )
-        return dict(done) if done.get("failed") else {"changed": False}
+        return dict(response) if response.get("failed") else {"changed": False}
 
-    def _tell(self, given: Mapping[str, Any]) -> dict[str, Any]:
-        """Print the table; of a run that is about to change hosts only what is in its way, if nothing is lost."""
-        found = {host: [judge.Row(**row) for row in one.get("rows", ())] for host, one in given["found"].items()}
-        rows = [row for rows in found.values() for row in rows if row.loss]
+    def _tell(self, arguments: Mapping[str, Any]) -> dict[str, Any]:
+        """Print the report. Before a deployment that nothing blocks, print only the "in the way" findings."""
+        rows_by_host = {
+            host: [judge.Row(**row) for row in host_result.get("rows", ())]
+            for host, host_result in arguments["found"].items()
+        }
+        rows = [row for rows in rows_by_host.values() for row in rows if row.loss]
         losses: dict[str, list[str]] = {}
         for row in rows:
-            if not (row.adoptable and row.loss in given["adopt"]):
+            if not (row.adoptable and row.loss in arguments["adopt"]):
                 losses.setdefault(row.loss, []).append(row.what)
         for name in {row.loss for row in rows if row.adoptable} & {*losses}:
-            losses[name].append(f"with site_adopt={name} (holdfast: --adopt {name}) the site has its data")
-        named = [Loss(name, f"{name}: {'; '.join(what)}") for name, what in losses.items()]
-        reasons = withheld(named, given["give_up"])
-        reasons += dict.fromkeys(f"{row.what}; {row.way}" for rows in found.values() for row in rows if row.stops)
-        if given["founding"] and not reasons:
-            found = {host: [row for row in rows if row.effect == "in the way"] for host, rows in found.items()}
-        for line in table.lines(found) if any(found.values()) else []:
+            losses[name].append(f"use site_adopt={name} (holdfast: --adopt {name}) to adopt its data into the site")
+        named_losses = [Loss(name, f"{name}: {'; '.join(descriptions)}") for name, descriptions in losses.items()]
+        reasons = withheld(named_losses, arguments["give_up"])
+        reasons += dict.fromkeys(
+            f"{row.what}; {row.way}" for rows in rows_by_host.values() for row in rows if row.stops
+        )
+        if arguments["founding"] and not reasons:
+            rows_by_host = {
+                host: [row for row in rows if row.effect == "in the way"] for host, rows in rows_by_host.items()
+            }
+        for line in table.lines(rows_by_host) if any(rows_by_host.values()) else []:
             display.display(line)
-        if given["founding"] and reasons:
+        if arguments["founding"] and reasons:
             raise AnsibleActionFail("nothing was changed: " + "\n".join(reasons))
         return {"changed": False, "round_trips": 0}

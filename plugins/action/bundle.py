@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""The controller's half of `bundle`: renders the role's tree, sends it, and confirms over a fresh connection."""
+"""The controller side of `bundle`: renders the role's files, sends them, and confirms over a new connection."""
 
 from __future__ import annotations
 
@@ -26,15 +26,15 @@ from ansible_collections.holdfast.platform.plugins.plugin_utils._runs import set
 from ansible_collections.holdfast.platform.plugins.plugin_utils._services import bundle_request
 from ansible_collections.holdfast.platform.plugins.plugin_utils._site.facts import refuse_as_settings
 
-# What goes along with the one call, in characters of base64; more is asked for by hash and sent apart.
+# Maximum payload of a single call, in base64 characters. Above it, the host requests the missing contents by hash.
 INLINE_LIMIT = 700_000
-# Sets of more bytes than this are not even tried for size.
+# Bundles larger than this many bytes are not compressed to check whether they fit.
 COMPRESS_LIMIT = 8 * 1024 * 1024
-# Files of more bytes than this are never held in memory.
+# Files larger than this many bytes are never loaded into memory.
 MEMORY_LIMIT = 1024 * 1024
-# Seconds that a host gets to take a bundle back and answer again, once its time to be confirmed is over.
+# Seconds for a host to roll back and become reachable again after the confirmation timeout.
 GRACE = 60
-# As ansible.builtin.template renders by default.
+# The defaults of ansible.builtin.template.
 OVERRIDES = {"trim_blocks": True, "lstrip_blocks": False, "newline_sequence": "\n"}
 
 SPEC: dict[str, dict[str, Any]] = {
@@ -70,10 +70,10 @@ class ActionModule(ActionBase):
         except bundle_request.BundleError as error:
             raise AnsibleActionFail(f"bundle {options['name']}: {error}") from error
         if request["op"] == "apply":
-            asked = {key: value for key, value in request.items() if key != "txid"}
-            request["mark"] = settled.mark(f"bundle_{request['name']}", asked)
-            if known := settled.answer(settled.target(self, self._variables), request["mark"]):
-                return {**known, **({"diff": []} if self._task.diff else {}), "round_trips": 0}
+            cache_request = {key: value for key, value in request.items() if key != "txid"}
+            request["mark"] = settled.mark(f"bundle_{request['name']}", cache_request)
+            if cached := settled.answer(settled.target(self, self._variables), request["mark"]):
+                return {**cached, **({"diff": []} if self._task.diff else {}), "round_trips": 0}
         try:
             result = self._apply(options, request, contents)
         finally:
@@ -81,9 +81,9 @@ class ActionModule(ActionBase):
         result["round_trips"] = self._round_trips
         return result
 
-    # -- what is sent --------------------------------------------------------------------------------------------------
+    # -- building the request ------------------------------------------------------------------------------------------
     def _request(self, options: Mapping[str, Any]) -> tuple[dict[str, Any], dict[str, wire.Content]]:
-        """The request for the host and all contents by hash. Raises BundleError, AnsibleActionFail."""
+        """Return the request for the host and all contents by hash. Raises BundleError, AnsibleActionFail."""
         request: dict[str, Any] = {
             "name": bundle_request.name(options["name"]),
             "op": "apply" if options["state"] == "present" else "roll_back",
@@ -100,7 +100,7 @@ class ActionModule(ActionBase):
         directories = bundle_request.directories(options["directories"])
         if not entries and not directories and not options["files"]:
             raise bundle_request.BundleError(
-                f"there is no file in {root}/templates or {root}/files, and none is given."
+                f"there are no files in {root}/templates or {root}/files, and the task defines none."
             )
         contents = self._contents(entries)
         request["manifest"] = {
@@ -114,9 +114,9 @@ class ActionModule(ActionBase):
         }
         return request, {content.sha256: content for content in contents.values()}
 
-    def _root(self, given: str | None) -> Path:
-        if given:
-            root = Path(self._loader.path_dwim(given))
+    def _root(self, configured: str | None) -> Path:
+        if configured:
+            root = Path(self._loader.path_dwim(configured))
         elif self._task._role:
             root = Path(self._task._role._role_path)
         else:
@@ -126,7 +126,7 @@ class ActionModule(ActionBase):
         return root
 
     def _contents(self, entries: Mapping[str, bundle_request.Entry]) -> dict[str, wire.Content]:
-        """{path: content}, everything rendered. Raises AnsibleActionFail that names every template that fails."""
+        """Render everything and return {path: content}. Raises AnsibleActionFail listing every failed template."""
         contents = {}
         failures: dict[str, AnsibleError] = {}
         for path, entry in entries.items():
@@ -147,15 +147,17 @@ class ActionModule(ActionBase):
         if failures:
             *others, last = failures
             text = "".join(f"{name}: {failures[name]}; " for name in others)
-            raise AnsibleActionFail(f"Nothing has been sent to the host. {text}{last}") from failures[last]
+            raise AnsibleActionFail(f"Nothing was sent to the host. {text}{last}") from failures[last]
         return contents
 
     def _render(self, template: Path, path: str) -> bytes:
         """Render as ansible.builtin.template does. Raises AnsibleError."""
         text = trust_as_template(self._loader.get_text_file_contents(str(template)))
-        here = [str(self._root_directory), self._loader.get_basedir(), str(template.parent)]
-        places = [*self._variables.get("ansible_search_path", []), *here]
-        searchpath = [candidate for place in places for candidate in (str(Path(place, "templates")), place)]
+        local_directories = [str(self._root_directory), self._loader.get_basedir(), str(template.parent)]
+        directories = [*self._variables.get("ansible_search_path", []), *local_directories]
+        searchpath = [
+            candidate for directory in directories for candidate in (str(Path(directory, "templates")), directory)
+        ]
         variables = {**self._variables, **_template_variables(template, path)}
         if "ansible_managed" in self._variables:
             variables["ansible_managed"] = self._variables["ansible_managed"]
@@ -163,7 +165,7 @@ class ActionModule(ActionBase):
         result = templar.template(text, escape_backslashes=False, overrides=OVERRIDES)
         return b"" if result is None else str(result).encode("utf-8", "surrogateescape")
 
-    # -- the calls -----------------------------------------------------------------------------------------------------
+    # -- module calls --------------------------------------------------------------------------------------------------
     def _apply(
         self, options: Mapping[str, Any], request: dict[str, Any], contents: dict[str, wire.Content]
     ) -> dict[str, Any]:
@@ -202,7 +204,7 @@ class ActionModule(ActionBase):
         return result
 
     def _send_missing(self, name: str, request: Mapping[str, Any], missing: list[wire.Content]) -> dict[str, Any]:
-        """Send what the host does not have: in the next call, or as a file when it is too much for that."""
+        """Send the contents that the host lacks, inline in the next call or as a file if they are too large."""
         if sum(content.size for content in missing) <= COMPRESS_LIMIT:
             payload = wire.pack(request, missing)
             if len(payload) <= INLINE_LIMIT:
@@ -217,29 +219,29 @@ class ActionModule(ActionBase):
         return self._call(name, wire.pack(request, []), remote)
 
     def _confirm(self, name: str, txid: str, give_up: float) -> dict[str, Any]:
-        """Confirm over a connection made for it alone; the host's answer is final either way."""
+        """Confirm the change over a dedicated connection. The host's response is final, whatever the outcome."""
         payload = wire.pack({"op": "confirm", "name": name, "txid": txid}, [])
         self._connection.reset()
         with _unshared(self._connection):
             while True:
                 try:
-                    answer = self._call(name, payload)
+                    response = self._call(name, payload)
                 except AnsibleConnectionFailure as error:
                     if time.monotonic() >= give_up:
                         raise AnsibleConnectionFailure(
-                            f"bundle {name}: the host was not reached again after the change. It takes the change back "
-                            f"by itself when it is not confirmed in time. {error}"
+                            f"bundle {name}: the host is unreachable after the change. It rolls back automatically "
+                            f"if the change is not confirmed in time. {error}"
                         ) from error
                     time.sleep(1)
                     continue
-                if answer.get("failed"):
-                    answer["changed"] = False
-                    answer["msg"] = f"bundle {name} was not confirmed: {answer.get('msg', 'no reason given')}"
-                return answer
+                if response.get("failed"):
+                    response["changed"] = False
+                    response["msg"] = f"bundle {name} was not confirmed: {response.get('msg', 'no reason given')}"
+                return response
 
 
 class _unshared:  # noqa: N801 - a context manager
-    """Within it, SSH neither uses nor leaves a shared (multiplexed) connection; other connections are left alone."""
+    """Disable SSH connection multiplexing in this context. Other connection types are not affected."""
 
     OPTIONS = "-o ControlMaster=no -o ControlPath=none"
 
@@ -258,12 +260,12 @@ class _unshared:  # noqa: N801 - a context manager
 
 
 def _template_variables(template: Path, path: str) -> dict[str, Any]:
-    """The variables that ansible.builtin.template adds for every template."""
-    found = template.stat()
+    """Return the variables that ansible.builtin.template adds to every template."""
+    info = template.stat()
     try:
-        owner: str | int = pwd.getpwuid(found.st_uid).pw_name
+        owner: str | int = pwd.getpwuid(info.st_uid).pw_name
     except KeyError:
-        owner = found.st_uid
+        owner = info.st_uid
     managed = C.config.get_config_value("DEFAULT_MANAGED_STR").format(
         host="{{ template_host }}", uid="{{ template_uid }}", file="{{ template_path }}"
     )
@@ -272,8 +274,8 @@ def _template_variables(template: Path, path: str) -> dict[str, Any]:
         "template_path": str(template),
         "template_fullpath": str(template),
         "template_destpath": path,
-        "template_mtime": datetime.fromtimestamp(found.st_mtime),  # noqa: DTZ006 - as Ansible has it
+        "template_mtime": datetime.fromtimestamp(info.st_mtime),  # noqa: DTZ006 - naive, as in Ansible
         "template_run_date": datetime.now(),  # noqa: DTZ005
         "template_uid": owner,
-        "ansible_managed": trust_as_template(time.strftime(managed, time.localtime(found.st_mtime))),
+        "ansible_managed": trust_as_template(time.strftime(managed, time.localtime(info.st_mtime))),
     }

@@ -1,9 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Keep the key that the run logs in with: its file on the controller, and logins with its versions. All of it is the
-controller's: the host only answers a login.
-"""
+"""Write the deploy key file and test logins with the key's versions. Everything runs on the controller."""
 
 from __future__ import annotations
 
@@ -28,7 +26,7 @@ ARGUMENTS = {
     "version": {"type": "str", "choices": ["current", "next", "retired"], "default": "current"},
     "file": {"type": "path"},
 }
-# Ours come first, and the first one counts; of identities all do, ours before others.
+# These options come first because ssh uses the first value. Identities accumulate, and ours is offered first.
 OPTIONS = [
     *("BatchMode=yes", "ControlMaster=no", "ControlPath=none", "IdentityAgent=none", "IdentitiesOnly=yes"),
     *("UpdateHostKeys=no", "LogLevel=DEBUG1", "ConnectTimeout=10", "ConnectionAttempts=3"),
@@ -39,7 +37,7 @@ class ActionModule(ActionBase):
     """Action `holdfast.platform.deploy_key`."""
 
     def run(self, tmp: str | None = None, task_vars: dict[str, Any] | None = None) -> dict[str, Any]:
-        """Write the file, or log in."""
+        """Write the key file or test a login."""
         result: dict[str, Any] = super().run(tmp, task_vars)
         _, arguments = self.validate_argument_spec(ARGUMENTS, required_if=[("state", "present", ("file",))])
         try:
@@ -47,7 +45,7 @@ class ActionModule(ActionBase):
             if arguments["state"] == "present":
                 if not arguments["file"]:
                     raise AnsibleActionFail(
-                        "base_deploy_key_file: is not set; name the file for the key on the controller"
+                        "base_deploy_key_file: is not set; set it to the path of the key file on the controller"
                     )
                 file = Path(arguments["file"]).expanduser()
                 result["changed"] = secret is not None and write(file, secret, check=self._task.check_mode)
@@ -55,39 +53,42 @@ class ActionModule(ActionBase):
             value = getattr(secret, arguments["version"], None)
             if not value:
                 raise AnsibleActionFail(f"{OWNER}/{NAME}: has no {arguments['version']} value to log in with")
-            taken = self._log_in(value)
+            accepted = self._log_in(value)
         except (SecretsError, DeployKeyError, OSError) as error:
             raise AnsibleActionFail(str(error)) from error
-        if taken is not (arguments["state"] == "accepted"):
+        if accepted is not (arguments["state"] == "accepted"):
             raise AnsibleActionFail(
-                f"{OWNER}/{NAME}: sshd {'still takes' if taken else 'does not take'} the {arguments['version']} key"
+                f"{OWNER}/{NAME}: sshd {'still accepts' if accepted else 'does not accept'} "
+                f"the {arguments['version']} key"
             )
         return result
 
     def _secret(self, variables: dict[str, Any]) -> Secret | None:
-        """The key; None in check mode on a site that has none yet."""
+        """Return the key, or None in check mode if the site has none yet."""
         store = open_store(variables, self._templar, self._loader)
         secret = store.read(OWNER).get(NAME)
         if secret is None and not self._task.check_mode:
-            where = store.describe(OWNER)
-            raise AnsibleActionFail(f"{OWNER}/{NAME}: is not in {where}; the task holdfast.platform.secrets makes it")
+            location = store.describe(OWNER)
+            raise AnsibleActionFail(
+                f"{OWNER}/{NAME}: is not in {location}; run holdfast.platform.secrets to generate it"
+            )
         return secret
 
     def _log_in(self, key: str) -> bool:
-        """Whether a login of its own with this key gets in. Raises DeployKeyError when that stays unknown."""
+        """Return whether a new login with this key succeeds. Raises DeployKeyError if the result is inconclusive."""
         if "ssh" not in self._connection.transport:
-            raise DeployKeyError(f"a key can't be tried over a connection of the kind {self._connection.transport}")
+            raise DeployKeyError(f"cannot test a key over a connection of type {self._connection.transport}")
         with tempfile.NamedTemporaryFile("w", prefix="holdfast-deploy-") as file:  # 0600
             file.write(f"{key.rstrip()}\n")
             file.flush()
-            done = subprocess.run(
+            process = subprocess.run(
                 self._command(file.name), stdin=subprocess.DEVNULL, capture_output=True, text=True, check=False,
                 timeout=120, env={**os.environ, "LC_ALL": "C.UTF-8"},
             )  # fmt: skip
-            return judge(file.name, done.returncode, done.stderr)
+            return judge(file.name, process.returncode, process.stderr)
 
     def _command(self, file: str) -> Sequence[str]:
-        """The command line of the connection to this host, with another key."""
+        """Return the ssh command line for this host's connection, with a different key."""
         option = self._connection.get_option
         argv = [option("ssh_executable") or "ssh"]
         argv += [part for setting in (*OPTIONS, f"IdentityFile={file}") for part in ("-o", setting)]

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Install a service's packages: the controller's half, which knows when the host need not be asked."""
+"""The controller side of `packages`, which skips the module if its result is cached as unchanged."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ class ActionModule(ActionBase):
     """Action `holdfast.platform.packages`."""
 
     def run(self, tmp: str | None = None, task_vars: dict[str, Any] | None = None) -> dict[str, Any]:
-        """Ask the host, unless it is known what it would say."""
+        """Run the module on the host, unless its result is cached."""
         result: dict[str, Any] = super().run(tmp, task_vars)
         role = self._task._role.get_name() if self._task._role else ""
         return result | settled.ask(self, f"packages_{role}", self._task.args, task_vars or {})

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Keep the host keys of sshd: the controller's half, which knows the generations' names and keeps its known hosts."""
+"""The controller side of `ssh_host_keys`: derives the generation names and updates the known_hosts files."""
 
 from __future__ import annotations
 
@@ -31,25 +31,25 @@ class ActionModule(ActionBase):
     """Action `holdfast.platform.ssh_host_keys`."""
 
     def run(self, tmp: str | None = None, task_vars: dict[str, Any] | None = None) -> dict[str, Any]:
-        """Ask the host, and let the controller's files follow."""
+        """Run the module on the host, then update the known_hosts files on the controller."""
         result: dict[str, Any] = super().run(tmp, task_vars)
         _, arguments = self.validate_argument_spec(ARGUMENTS)
         state, check = arguments["state"], bool(self._task.check_mode)
         files = [Path(file).expanduser() for file in arguments["known_hosts"]]
         if missing := [file for file in files if not file.is_file()]:
-            raise AnsibleActionFail(f"known_hosts: {missing[0]} is not there; make it with a line for each host")
+            raise AnsibleActionFail(f"known_hosts: {missing[0]} does not exist; create it with an entry for each host")
         call = {"state": state, "generations": self._generations(task_vars or {}, check=check)}
-        done = settled.ask(self, "ssh_host_keys", call, task_vars or {})
-        if done.get("failed"):
-            return {**result, **done}
+        response = settled.ask(self, "ssh_host_keys", call, task_vars or {})
+        if response.get("failed"):
+            return {**result, **response}
         try:
-            changed = self._follow(state, files, done)
+            changed = self._follow(state, files, response)
         except OSError as error:
-            raise AnsibleActionFail(f"{error.filename}: can't be kept up with the host's keys: {error}") from error
-        return {**result, **done, "known_hosts": changed, "changed": done["changed"] or bool(changed)}
+            raise AnsibleActionFail(f"{error.filename}: cannot be updated with the host's keys: {error}") from error
+        return {**result, **response, "known_hosts": changed, "changed": response["changed"] or bool(changed)}
 
     def _generations(self, variables: dict[str, Any], *, check: bool) -> dict[str, str]:
-        """The names of the generations: of what a value is no part of it can be seen."""
+        """Return the generation names. They are hashes, so they reveal no part of the secret's values."""
         try:
             store = open_store(variables, self._templar, self._loader)
             secret = store.read(OWNER).get(NAME)
@@ -59,7 +59,7 @@ class ActionModule(ActionBase):
             if check:
                 return {"current": "none"}
             raise AnsibleActionFail(
-                f"{OWNER}/{NAME}: is not in {store.describe(OWNER)}; the task holdfast.platform.secrets"
+                f"{OWNER}/{NAME}: is not in {store.describe(OWNER)}; run holdfast.platform.secrets to generate it"
             )
         versions = {"current": secret.current, "next": secret.next, "previous": secret.previous}
         return {
@@ -67,16 +67,16 @@ class ActionModule(ActionBase):
         }
 
     def _follow(self, state: str, files: Sequence[Path], done: dict[str, Any]) -> list[str]:
-        """Keep files of known hosts up with the keys of this host. Returns those that were changed; raises OSError."""
+        """Update the known_hosts files with this host's keys. Returns the changed files. Raises OSError."""
         if state not in ("present", "trimmed"):
             return []
         keys: Collection[str] = done["public_keys"]
         change = known_hosts.learn if state == "present" else known_hosts.forget
-        found = dict.fromkeys(file.resolve() for file in (*self._read(), *files) if file.is_file())
-        return [str(file) for file in found if change(file, keys, check=bool(self._task.check_mode))]
+        existing = dict.fromkeys(file.resolve() for file in (*self._read(), *files) if file.is_file())
+        return [str(file) for file in existing if change(file, keys, check=bool(self._task.check_mode))]
 
     def _read(self) -> list[Path]:
-        """The files of the user that the connection to this host reads."""
+        """Return the user's known_hosts files that the connection to this host reads."""
         if "ssh" not in self._connection.transport:
             return []
         option = self._connection.get_option
@@ -86,6 +86,6 @@ class ActionModule(ActionBase):
             for part in shlex.split(option(name) or "")
         ]
         argv = [option("ssh_executable") or "ssh", *arguments, "-G", str(option("host"))]
-        said = subprocess.run(argv, capture_output=True, text=True, check=False).stdout
-        named = next((line for line in said.splitlines() if line.startswith("userknownhostsfile ")), "")
-        return [Path(file).expanduser() for file in named.split()[1:]]
+        output = subprocess.run(argv, capture_output=True, text=True, check=False).stdout
+        setting = next((line for line in output.splitlines() if line.startswith("userknownhostsfile ")), "")
+        return [Path(file).expanduser() for file in setting.split()[1:]]

@@ -1,33 +1,33 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The public part of an SSH key."""
+"""Derive the public key from an SSH private key."""
 
 from __future__ import annotations
 
 DOCUMENTATION = r"""
 name: ssh_public_key
-short_description: The public part of an SSH private key
+short_description: Derive the public key from an SSH private key
 version_added: 0.1.0
 author: [Holdfast founders (@holdfast)]
 description:
-  - Derives the public key of a secret of kind V(ssh_key), on the controller.
+  - Derives the public key from a secret of kind V(ssh_key). Runs on the controller.
 options:
   _input:
-    description: The private key's file, not protected by a passphrase.
+    description: The content of the private key file. The key must not have a passphrase.
     type: str
     required: true
 """
 
 EXAMPLES = r"""
-- name: Show the key of the backup stores
+- name: Show the public host key of the backup stores
   ansible.builtin.debug:
     msg: "{{ lookup('holdfast.platform.secret', 'backup_store/host_key') | holdfast.platform.ssh_public_key }}"
 """
 
 RETURN = r"""
 _value:
-  description: The public key as SSH writes it, without a comment.
+  description: The public key in OpenSSH format, without a comment.
   type: str
   sample: ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAA
 """
@@ -41,7 +41,7 @@ from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets import 
 
 
 def ssh_public_key(private: str) -> str:
-    """The public part of a private key. Raises AnsibleFilterError when it is none."""
+    """Return the public key for a private key. Raises AnsibleFilterError if the input is not a private key."""
     try:
         return model.ssh_public_key(str(private))
     except model.SecretsError as error:
@@ -49,8 +49,8 @@ def ssh_public_key(private: str) -> str:
 
 
 class FilterModule:
-    """Ansible's way to find the filter."""
+    """Ansible filter plugin entry point."""
 
     def filters(self) -> dict[str, Callable[..., Any]]:
-        """Name the filter."""
+        """Return the filters by name."""
         return {"ssh_public_key": ssh_public_key}

@@ -7,82 +7,82 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: assess
-short_description: Tell what a first run would meet on hosts that have a past
+short_description: Check existing hosts for conflicts before the first deployment
 version_added: 0.1.0
 author:
   - Holdfast founders (@holdfast)
 description:
-  - Looks at a host as it is, in one call, and changes nothing. The host needs nothing of ours.
-  - What the site wants of the host comes from the inventory and the catalogue, services of your own included.
-  - A service that is ours on the host already is left out. See RV(known). A host knows it by its
-    M(holdfast.platform.bundle), so services without one are left out too.
+  - Inspects a host in one call and changes nothing. The host needs no Holdfast components.
+  - The desired state of the host comes from the inventory and the catalog, including your own services.
+  - Services that Holdfast already manages on the host are skipped. See RV(known). A managed service is recognized by
+    its M(holdfast.platform.bundle), so services without a bundle are also skipped.
 attributes:
   check_mode:
     support: full
-    description: It only reads.
+    description: The module is read-only.
   diff_mode:
     support: none
-    description: It only reads.
+    description: The module is read-only.
 options:
   state:
     description:
-      - V(looked) looks at the host, and judges what it has seen. A host that can't be looked at is a row too.
-      - V(told) prints one table of what was found on all hosts of the play. Give it C(run_once).
-      - V(ours) fails where the host has data of a server that the site has not set up, for operations that would take
-        it for a member. A host that can't be reached is left to the operation.
+      - V(looked) inspects the host and returns the findings. A host that cannot be inspected is also a finding.
+      - V(told) prints the findings for all hosts of the play in one table. Use it with C(run_once).
+      - V(ours) fails if the host has data from a server that the site does not manage. Use it before operations that
+        would mistake that server for a member. Unreachable hosts are left for the operation to handle.
     type: str
     choices: [looked, told, ours]
     default: looked
   service:
-    description: For O(state=ours), the service whose data count; without it, those of all services of the host.
+    description: With O(state=ours), the service whose data is checked. Defaults to all services of the host.
     type: str
     default: ''
   founding:
     description:
-      - Whether this belongs to a run that is about to change the hosts. Then a host that has all of its services
-        already is not looked at, and one that can't be reached is lost to the run. It is an error when something would
-        be lost; otherwise the table has only what is in the way.
+      - Whether the assessment precedes a deployment. If so, a host that already has all its services is not inspected,
+        and an unreachable host drops out of the run. The task fails if anything would be lost. Otherwise the table
+        lists only the C(in the way) findings.
     type: bool
     default: false
   found:
-    description: What V(looked) returned, by host. For O(state=told).
+    description: The results of V(looked), by host. Used with O(state=told).
     type: dict
     default: {}
   give_up:
-    description: Names of what may be lost, as RV(rows) call it. For O(state=told).
+    description: The data losses to confirm, by their names in RV(rows). Used with O(state=told).
     type: list
     elements: str
     default: []
   adopt:
-    description: Names of servers whose data the run takes over, as RV(rows) call them. For O(state=told).
+    description: The servers whose data the deployment adopts, by their names in RV(rows). Used with O(state=told).
     type: list
     elements: str
     default: []
   services:
-    description: Set by the action.
+    description: Internal. Set by the action plugin.
     type: dict
     default: {}
   peers:
-    description: Set by the action.
+    description: Internal. Set by the action plugin.
     type: list
     elements: str
     default: []
   key:
-    description: Set by the action.
+    description: Internal. Set by the action plugin.
     type: str
     default: ''
 notes:
-  - The variables V(base_firewall), V(base_ssh_root) and V(base_users) are read as the role C(base) reads them.
+  - The variables V(base_firewall), V(base_ssh_root) and V(base_users) are interpreted as in the C(base) role.
 seealso:
   - module: holdfast.platform.host_health
 """
 
 EXAMPLES = r"""
-- name: Look at the host
+- name: Inspect the host
   holdfast.platform.assess:
   register: assess_found
 
-- name: Tell what was found
+- name: Report the findings
   holdfast.platform.assess:
     state: told
     found: "{{ dict(ansible_play_hosts | zip(ansible_play_hosts | map('extract', hostvars, 'assess_found'))) }}"
@@ -92,31 +92,31 @@ EXAMPLES = r"""
 RETURN = r"""
 rows:
   description:
-    - What was found, worst first. C(effect) is what a run would do, C(what) was found, C(way) is what to do.
-      C(loss) is the name by which O(give_up) lets a run go on, and empty where nothing would be lost. C(adoptable)
-      tells whether O(adopt) takes that name too.
+    - The findings, most severe first. C(effect) is the effect of a deployment, C(what) is the finding, and C(way) is
+      the remedy. C(loss) is the name to pass in O(give_up) to confirm the loss, or empty if nothing would be lost.
+      C(adoptable) is whether O(adopt) also accepts that name.
   type: list
   elements: dict
-  returned: state is looked
+  returned: when O(state=looked)
 known:
-  description: The services that are ours on the host already.
+  description: The services that Holdfast already manages on the host.
   type: list
   elements: str
-  returned: state is looked, and the host could be looked at
+  returned: when O(state=looked) and the host could be inspected
 name:
-  description: What the host is called, now and after its next boot; empty when these differ.
+  description: The host name, or an empty string if it would change at the next boot.
   type: str
-  returned: state is looked, and the host could be looked at
+  returned: when O(state=looked) and the host could be inspected
 packages:
   description:
     - C(names) and C(before) for M(holdfast.platform.packages), to install the packages of all new services in one
       transaction.
   type: dict
-  returned: state is looked with O(founding), and something is new on the host
+  returned: when O(state=looked) and O(founding=true), and the host gets a new service
 seen:
-  description: What the host is, as it was seen.
+  description: The facts collected from the host.
   type: dict
-  returned: state is looked, and something is new on the host
+  returned: when O(state=looked) and the host gets a new service
 """
 
 from ansible.module_utils.basic import AnsibleModule
@@ -140,17 +140,17 @@ def main() -> None:
         },
         supports_check_mode=True,
     )
-    given = module.params
-    if given["state"] != "looked":
-        module.fail_json(msg=f"state {given['state']} is the action plugin's; call this as a task, not as a module")
-    known = look.known()
-    new = {name: service for name, service in given["services"].items() if name not in known}
-    result = {"changed": False, "known": known, "name": look.name()}
-    if given["key"]:
-        result["settled"] = settled.standing(given["key"])
-    if given["founding"] and not new:
+    params = module.params
+    if params["state"] != "looked":
+        module.fail_json(msg=f"state {params['state']} requires the action plugin; call this module from a task")
+    managed = look.known()
+    new = {name: service for name, service in params["services"].items() if name not in managed}
+    result = {"changed": False, "known": managed, "name": look.name()}
+    if params["key"]:
+        result["settled"] = settled.standing(params["key"])
+    if params["founding"] and not new:
         module.exit_json(**result)
-    module.exit_json(**result, seen=look.look(new, given["peers"]))
+    module.exit_json(**result, seen=look.look(new, params["peers"]))
 
 
 if __name__ == "__main__":

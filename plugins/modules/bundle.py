@@ -14,96 +14,100 @@ version_added: 0.1.0
 author:
   - Holdfast founders (@holdfast)
 description:
-  - Renders all of C(templates/) and C(files/) of a role on the controller and applies them to the host in one call,
-    as one transaction. Both trees mirror the paths on the host; C(.j2) is cut off.
-  - On the host the set is compared, validated at its final paths in a private mount namespace, staged beside its
-    targets and swapped by renames. A failure at any step, a kill included, leaves or restores what was there before,
-    byte for byte; after a kill the next run of the bundle does so.
-  - Files that the bundle owned before and that are not declared any more are removed.
-  - The result names the units that have to be reloaded or restarted. It goes on naming them until
-    M(holdfast.platform.member) has acted, also over runs that were broken off in between.
-  - Names under C(templates/) and C(files/) that start with an underscore are not files of the host, but macros and
-    parts that templates include.
+  - Renders a role's C(templates/) and C(files/) on the controller and applies them to the host in one call, as one
+    transaction. Both trees mirror the paths on the host. The C(.j2) suffix is removed.
+  - On the host, the files are compared, validated at their final paths in a private mount namespace, staged next to
+    their targets and swapped in by rename. A failure at any step leaves or restores the previous files, byte for byte.
+    If the process is killed, the next run of the bundle restores them.
+  - Files that the bundle previously owned and no longer declares are removed.
+  - The result lists the units that must be reloaded or restarted. They stay listed until M(holdfast.platform.member)
+    has done so, even across interrupted runs.
+  - Names under C(templates/) and C(files/) that start with an underscore are not installed. Use them for macros and
+    template includes.
 options:
   name:
-    description: Name of the bundle, unique on a host. Lower-case letters, digits, C(-) and C(_).
+    description: Name of the bundle, unique per host. Lowercase letters, digits, C(-) and C(_).
     type: str
     required: true
   state:
     description:
-      - V(present) applies the files of the role.
-      - V(rolled_back) brings an earlier generation back from what the host has kept.
+      - V(present) applies the role's files.
+      - V(rolled_back) restores an earlier generation that the host has retained.
     type: str
     choices: [present, rolled_back]
     default: present
   generation:
-    description: The generation to go back to with O(state=rolled_back). Default is the one before the current one.
-      V(0) brings back what others had in the bundle's places before it.
+    description: The generation to restore with O(state=rolled_back). Defaults to the one before the current generation.
+      V(0) restores the original files that the bundle replaced.
     type: int
   root:
-    description: Directory with C(templates/) and C(files/). By default the task's role, or the playbook's directory.
+    description: Directory that contains C(templates/) and C(files/). Defaults to the task's role, or else the playbook
+      directory.
     type: path
   defaults:
     description:
-      - Settings of every file. V(owner) and V(group) (root), V(mode) (a quoted octal number, 0644), V(unit) and what
-        a change means for it, V(effect), one of V(none), V(reload) and V(restart) (restart when there is a unit).
+      - Default settings for all files. The keys are V(owner) and V(group) (default root), V(mode) (a quoted octal
+        number, default 0644), V(unit) and V(effect).
+      - V(effect) is the action on the unit when the file changes, one of V(none), V(reload) and V(restart). It defaults
+        to restart if a unit is set.
     type: dict
     default: {}
   files:
     description:
-      - Settings of single files. The key is a path on the host, or a pattern with C(*), C(?) or C([...]), where C(*)
-        matches slashes too. Later patterns win over earlier ones, the path itself wins over all.
-      - Besides what O(defaults) takes, V(content) (text) or V(base64) (bytes) give a file that is in neither tree,
-        V(template) renders a file under C(templates/) for this path, and V(when=false) leaves a file out.
+      - Per-file settings. Each key is a path on the host, or a pattern with C(*), C(?) or C([...]), where C(*) also
+        matches slashes. Later patterns override earlier ones, and an exact path overrides all patterns.
+      - Accepts the keys of O(defaults). In addition, V(content) (a string) or V(base64) (bytes) defines a file that is
+        in neither tree, V(template) renders a file under C(templates/) to this path, and V(when=false) omits the file.
     type: dict
     default: {}
   directories:
     description:
-      - Directories that have to be there, by path, with V(owner), V(group), V(mode) (0755), V(unit),
-        V(effect) (none).
-      - Missing parents of files are made as root with mode 0755. What the bundle has made is removed again when the
-        bundle needs it no more and it is empty.
+      - Directories that must exist, by path, with V(owner), V(group), V(mode) (default 0755), V(unit) and V(effect)
+        (default none).
+      - Missing parent directories are created as root with mode 0755. The bundle removes the directories that it
+        created once they are unused and empty.
     type: dict
     default: {}
   validate:
     description:
-      - Commands, each a list of words, that judge the whole set at its final paths before anything is changed there.
-        They run as root in a private mount namespace where the new files are in place.
-      - In check mode a validator that is not installed yet is left out.
+      - Commands, each a list of arguments, that validate all files at their final paths before anything is changed.
+        They run as root in a private mount namespace that contains the new files.
+      - In check mode, validators that are not installed yet are skipped.
     type: list
     elements: list
     default: []
   on_drift:
-    description: Whether to V(undo) what was changed by hand since the last run, or to V(refuse) to overwrite it.
+    description: Whether to V(undo) manual changes made since the last run, or to V(refuse) to overwrite them.
     type: str
     choices: [undo, refuse]
     default: undo
   keep:
-    description: How many generations are kept on the host.
+    description: Number of generations to retain on the host.
     type: int
     default: 5
   activate:
     description:
-      - Commands, each a list of words, that put the files into use. Only with O(confirm_within); run after the swap,
-        and again after a roll back.
+      - Commands, each a list of arguments, that activate the files. They run after the swap and again after a rollback.
+        Requires O(confirm_within).
     type: list
     elements: list
     default: []
   confirm_within:
     description:
-      - Seconds in which the controller has to confirm a change over a fresh connection. Otherwise the host brings the
-        previous generation back by itself and runs O(activate) again. For what could lock the controller out, such as a
-        firewall or the SSH server. A run that changes nothing starts no timer.
+      - Seconds within which the controller must confirm a change over a new connection. Otherwise the host restores the
+        previous generation and runs O(activate) again. Use it for files that could lock out the controller, such as the
+        firewall or sshd configuration. A run that changes nothing starts no timer.
     type: int
 attributes:
   check_mode:
     support: full
-    description: Compares and validates as the run does, and reports what it would report.
+    description: Compares and validates the files, and reports the same result as a real run.
   diff_mode:
     support: full
-    description: Text files are shown; of files that others may not read, and of binary ones, only that they change.
+    description: Shows diffs of text files. Binary files and files that are not world-readable are only reported as
+      changed.
 requirements:
-  - Linux with Python 3.9 or newer on the host, and root.
+  - Linux with Python 3.9 or newer on the host, and root privileges.
 seealso:
   - module: holdfast.platform.member
 """
@@ -120,14 +124,14 @@ EXAMPLES = r"""
       - [haproxy, -c, -f, /etc/haproxy/haproxy.cfg]
   register: __haproxy_bundle
 
-- name: Apply the firewall, and go back unless the controller still gets in
+- name: Apply the firewall rules and roll back if the controller is locked out
   holdfast.platform.bundle:
     name: firewall
     validate: [[nft, -c, -f, /etc/nftables.conf]]
     activate: [[systemctl, reload, nftables]]
     confirm_within: 60
 
-- name: Go back to the generation before
+- name: Roll back to the previous generation
   holdfast.platform.bundle:
     name: haproxy
     state: rolled_back
@@ -135,13 +139,13 @@ EXAMPLES = r"""
 
 RETURN = r"""
 paths:
-  description: What was changed, or would be in check mode.
+  description: The paths that were changed, or would be in check mode.
   type: list
   elements: dict
   returned: success
   sample: [{path: /etc/haproxy/haproxy.cfg, change: content}]
 effects:
-  description: What has to be done to which unit, including what earlier runs left undone.
+  description: The pending action for each unit, including actions left over from earlier runs.
   type: dict
   returned: success
   sample: {haproxy.service: reload}
@@ -151,19 +155,19 @@ effect:
   returned: success
   sample: reload
 generation:
-  description: The generation that is in force.
+  description: The active generation.
   type: int
   returned: success
 drift:
-  description: Paths that were changed by hand since the last run, and how.
+  description: The paths that were changed manually since the last run, with the type of change.
   type: list
   elements: dict
   returned: success
   sample: [{path: /etc/haproxy/haproxy.cfg, change: mode}]
 recovered:
-  description: What became of an interrupted earlier run.
+  description: How an interrupted earlier run was recovered.
   type: str
-  returned: when there was one
+  returned: when an interrupted run was found
   sample: rolled back
 validation:
   description: Validators that failed, with their output.
@@ -171,11 +175,11 @@ validation:
   elements: dict
   returned: when validation failed
 rolled_back:
-  description: Whether a change that had to be confirmed was taken back.
+  description: Whether a change that required confirmation was rolled back.
   type: bool
   returned: with O(confirm_within) on failure
 round_trips:
-  description: How many module calls it took.
+  description: The number of module calls.
   type: int
   returned: always
 """
@@ -188,7 +192,7 @@ from ansible_collections.holdfast.platform.plugins.module_utils._bundle import e
 from ansible_collections.holdfast.platform.plugins.module_utils._bundle.store import Store
 from ansible_collections.holdfast.platform.plugins.module_utils._host import settled
 
-# What a result has when there was, or still is, something to do.
+# A result is not cached if any of these keys is set, because work was done or is still pending.
 UNSETTLED = ("changed", "missing", "drift", "effects", "recovered", "confirm", "warnings")
 
 
@@ -208,14 +212,14 @@ def main() -> None:
             "keep": {"type": "int", "default": 5},
             "activate": commands,
             "confirm_within": {"type": "int"},
-            # What the action sends: everything that matters is in here, and none of it is shown or logged.
+            # Set by the action plugin. The payload holds the entire request, and is never displayed or logged.
             "_payload": {"type": "str", "no_log": True},
             "_contents": {"type": "path"},
         },
         supports_check_mode=True,
     )
     if not module.params["_payload"]:
-        module.fail_json(msg="bundle works through its action plugin; call it as holdfast.platform.bundle in a task.")
+        module.fail_json(msg="bundle requires its action plugin; call it as holdfast.platform.bundle in a task.")
     try:
         request, contents = wire.unpack(module.params["_payload"])
         if module.params["_contents"]:
@@ -226,8 +230,8 @@ def main() -> None:
     except (OSError, ValueError) as error:
         module.fail_json(msg=f"bundle {module.params['name']}: {error}")
     if not module.check_mode and not any(result.get(key) for key in UNSETTLED):
-        answer = {key: value for key, value in result.items() if key != "diff"}
-        settled.leave(request.get("mark", ""), answer, [*settled.ACCOUNTS, *Store(request["name"]).rests_on()])
+        cached_result = {key: value for key, value in result.items() if key != "diff"}
+        settled.leave(request.get("mark", ""), cached_result, [*settled.ACCOUNTS, *Store(request["name"]).rests_on()])
     module.exit_json(**result)
 
 

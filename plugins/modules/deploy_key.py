@@ -7,25 +7,27 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: deploy_key
-short_description: Keep the SSH key that the run logs in with
+short_description: Manage the SSH key that the controller logs in with
 version_added: 0.1.0
 author:
   - Holdfast founders (@holdfast)
 description:
-  - The key is the secret C(base/deploy_key). This runs on the controller alone; the host is logged in to.
+  - The key is the secret C(base/deploy_key). The module runs only on the controller, and contacts the host only to test
+    a login.
 attributes:
   check_mode:
     support: full
-    description: Writes nothing. Logins change nothing in any case.
+    description: Does not write the file. Test logins never change anything.
   diff_mode:
     support: none
-    description: A difference of keys would show them.
+    description: A diff would reveal the keys.
 options:
   state:
     description:
-      - V(present) writes the key to O(file), mode 0600. It fails when that holds a key which is none of the secret's.
-      - V(accepted) fails unless a login of its own with the key gets in, by way of all settings of the connection.
-      - V(refused) fails unless the server refuses the key. A server that does not answer has refused nothing.
+      - V(present) writes the key to O(file) with mode 0600. It fails if the file contains a key that is not a version
+        of the secret.
+      - V(accepted) fails unless a new login with the key succeeds, using all settings of the connection.
+      - V(refused) fails unless the server rejects the key. An unresponsive server does not count as a rejection.
     type: str
     choices: [present, accepted, refused]
     default: present
@@ -35,16 +37,16 @@ options:
     choices: [current, next, retired]
     default: current
   file:
-    description: File on the controller, the one that C(ansible_ssh_private_key_file) names.
+    description: Path of the key file on the controller, the same as C(ansible_ssh_private_key_file).
     type: path
 notes:
-  - Logins need a connection of the kind C(ssh).
+  - Test logins require the C(ssh) connection plugin.
 seealso:
   - module: holdfast.platform.ssh_host_keys
 """
 
 EXAMPLES = r"""
-- name: Use the key of today
+- name: Write the current deploy key
   holdfast.platform.deploy_key:
     file: ~/.ssh/north
   run_once: true
@@ -64,7 +66,7 @@ def main() -> None:
         },
         supports_check_mode=True,
     )
-    module.fail_json(msg="this module is called by its action plugin only")
+    module.fail_json(msg="this module can only be called through its action plugin")
 
 
 if __name__ == "__main__":

@@ -7,79 +7,79 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: host_health
-short_description: Check a host's foundation in one call
+short_description: Run a host's health checks in one call
 version_added: 0.1.0
 author:
   - Holdfast founders (@holdfast)
 description:
-  - Checks units, kernel settings, the output of programs and answers over HTTP, and fails with all that is wrong.
+  - Checks systemd units, kernel settings, command output and HTTP endpoints, and fails with a list of all problems.
   - Changes nothing.
 attributes:
   check_mode:
     support: full
-    description: It only reads.
+    description: The module is read-only.
   diff_mode:
     support: none
-    description: It only reads.
+    description: The module is read-only.
 options:
   units:
-    description: Units that have to be active. For a timer, the service of the same name must not have failed.
+    description: Units that must be active. For a timer, the service of the same name must not have failed.
     type: list
     elements: str
     default: []
   failed_units:
-    description: Whether to report every failed unit of the host along with O(units), whichever service it belongs to.
+    description: Whether to report every failed unit on the host when checking O(units), regardless of its service.
     type: bool
     default: false
   settings:
-    description: Kernel settings that have to be in force.
+    description: Kernel settings and their expected values.
     type: dict
     default: {}
   checks:
-    description: Programs whose output has to look a certain way.
+    description: Commands whose output must match a pattern.
     type: list
     elements: dict
     default: []
     suboptions:
       argv:
-        description: Program and arguments. It must not change anything.
+        description: The command and its arguments. The command must not change anything.
         type: list
         elements: str
         required: true
       expect:
-        description: Regular expression that some line of the output has to match.
+        description: Regular expression that at least one line of the output must match.
         type: str
         required: true
       says:
-        description: The complaint when it does not.
+        description: The error message if the check fails.
         type: str
         required: true
   certificates:
     description:
-      - Where M(holdfast.platform.certificate) keeps the certificates of all services.
-        One is a problem when five sixths of its life are over.
+      - The directory where M(holdfast.platform.certificate) stores the certificates of all services.
+        A certificate is reported once it is past five sixths of its lifetime.
     type: path
   urls:
-    description: Addresses that have to answer a GET request with status 200.
+    description: URLs that must respond to a GET request with status 200.
     type: list
     elements: dict
     default: []
     suboptions:
       url:
-        description: The address.
+        description: The URL to request.
         type: str
         required: true
       ca:
-        description: File of the authorities that the answer's certificate is checked against.
+        description: CA file for verifying the server certificate.
         type: path
       certificate:
-        description: File of the certificate to show.
+        description: Client certificate file.
         type: path
       key:
-        description: File of its key.
+        description: Client private key file.
         type: path
       says:
-        description: The complaint when it does not.
+        description: The error message if the request fails.
         type: str
         required: true
 """
@@ -95,7 +95,7 @@ EXAMPLES = r"""
 
 RETURN = r"""
 problems:
-  description: What is wrong, in words.
+  description: A message for each problem found.
   type: list
   elements: str
   returned: always
@@ -143,24 +143,24 @@ def main() -> None:
         },
         supports_check_mode=True,
     )
-    given = module.params
+    params = module.params
     problems = []
     try:
-        if given["units"]:
-            states = run(["systemctl", "is-active", "--", *given["units"]], check=False).out
+        if params["units"]:
+            states = run(["systemctl", "is-active", "--", *params["units"]], check=False).out
             failed = run(["systemctl", "list-units", "--failed", "--plain", "--no-legend"]).out
-            problems += checks.judge_units(given["units"], states, failed, any_unit=given["failed_units"])
+            problems += checks.judge_units(params["units"], states, failed, any_unit=params["failed_units"])
     except Failed as error:
         problems.append(str(error))
-    problems += checks.judge_settings(given["settings"], checks.read_setting)
-    for entry in given["checks"]:
+    problems += checks.judge_settings(params["settings"], checks.read_setting)
+    for entry in params["checks"]:
         check = checks.Check(tuple(entry["argv"]), entry["expect"], entry["says"])
         problems += filter(None, [checks.judge_check(check, checks.attempt(check))])
-    for path in sorted(Path(given["certificates"]).glob("*/*.crt")) if given["certificates"] else []:
+    for path in sorted(Path(params["certificates"]).glob("*/*.crt")) if params["certificates"] else []:
         if path.name != "ca.crt":
             dates = run(["openssl", "x509", "-in", str(path), "-noout", "-dates"], check=False)
             problems += filter(None, [checks.judge_certificate(str(path), dates, time.time())])
-    for entry in given["urls"]:
+    for entry in params["urls"]:
         reason = member.ask(member.Ready(entry["url"], entry["ca"], entry["certificate"], entry["key"]))
         problems += [f"{entry['says']} ({reason})"] if reason else []
     if problems:

@@ -12,30 +12,30 @@ version_added: 0.1.0
 author:
   - Holdfast founders (@holdfast)
 description:
-  - Installs what is missing in one call and starts nothing. The service starts once it has its configuration.
-  - What a host has to be for the service is checked first, as O(requires) says.
-  - A package that is installed is left as it is, whatever its version; versions change through the V(upgrade) verb of
-    a role.
-  - Complete in check mode on a host where nothing is installed, and where the package lists are missing.
+  - Installs the missing packages in one call without starting any service. The service starts after it is configured.
+  - The host requirements in O(requires) are checked first.
+  - Installed packages are left unchanged, regardless of their version. To change versions, use the role's V(upgrade)
+    entry point.
+  - Check mode works even on a host that has none of the packages installed and no package lists.
 attributes:
   check_mode:
     support: full
-    description: Says which packages would be installed.
+    description: Reports which packages would be installed.
   diff_mode:
     support: none
     description: Packages have no diff.
 options:
   names:
     description:
-      - Packages that have to be there. A name can say which version to install, as apt writes it.
+      - Packages that must be installed. A name can include a version in apt syntax.
     type: list
     elements: str
     required: true
   before:
     description:
-      - Files that a package reads while it is being installed; a path and its content each.
-      - They are written only when something has to be installed. What somebody else has in their places is back after
-        that. A bundle owns them afterwards, if anything does.
+      - Files that a package reads during installation, as a mapping of path to content.
+      - They are written only if a package must be installed. Existing files at these paths are restored afterward.
+        After the installation, only a bundle manages these files, if anything does.
     type: dict
     default: {}
   pins:
@@ -52,19 +52,20 @@ options:
     default: false
   users:
     description:
-      - System users that have to be there, each with a group of its name. For programs that come without a package,
-        which would make them.
+      - System users that must exist, each with a group of the same name. Use this for software that has no package to
+        create its user.
     type: list
     elements: str
     default: []
   data:
     description:
-      - Which version the service's data on the host have to be of, when there are any. Packages of another major
-        version can't run them, and nothing is installed then; nor where their directory is a mount point without data.
+      - The version that any existing service data on the host must have. Packages of a different major version cannot
+        use the data, so nothing is installed on a mismatch. The same applies if the data directory is a mount point
+        without data.
     type: dict
     suboptions:
       files:
-        description: Pattern of the files in which the data tell their version.
+        description: Glob pattern for the files that contain the version of the data.
         type: str
         required: true
       version:
@@ -72,54 +73,56 @@ options:
         type: str
         required: true
       key:
-        description: The variable that asks for it, for the message.
+        description: The name of the variable that sets the version, for the error message.
         type: str
         required: true
   requires:
-    description: What the host has to be. If it is not, nothing is changed, and all that it lacks is told.
+    description: Host requirements. If any is not met, nothing is changed and all unmet requirements are reported.
     type: dict
     suboptions:
       kernel:
-        description: The oldest version of the kernel.
+        description: Minimum kernel version.
         type: str
         default: ''
       memory:
-        description: Memory in MiB.
+        description: Minimum memory in MiB.
         type: int
         default: 0
       swap:
-        description: Whether the host may have swap.
+        description: Whether swap may be enabled.
         type: bool
         default: true
       controllers:
-        description: Controllers of cgroups, of either version.
+        description: Required cgroup controllers (v1 or v2).
         type: list
         elements: str
         default: []
       modules:
         description:
-          - Kernel modules, each with a path that is there when it is in force. One that can be loaded is enough.
+          - Required kernel modules, each with a path that exists when it is loaded. A loadable module is sufficient.
         type: dict
         default: {}
       ports:
-        description: TCP ports that nobody may listen on as long as packages are missing.
+        description: TCP ports that must be free while packages are still missing.
         type: list
         elements: int
         default: []
       files:
-        description: Files that a service has open.
+        description: Number of open files that the service needs.
         type: int
         default: 0
       maps:
-        description: Areas of memory that one process maps (C(vm.max_map_count)). A host that can raise it has them.
+        description: Number of memory mappings that a process needs (C(vm.max_map_count)). A host that can raise the
+          limit meets the requirement.
         type: int
         default: 0
       unit:
-        description: The service's own unit. While it runs, who listens on O(requires.ports) is the service itself.
+        description: The service's own unit. While it is running, the service is assumed to be the listener on
+          O(requires.ports).
         type: str
         default: ''
   mark:
-    description: Private. What this module keeps its answer under, so that the next run need not ask.
+    description: Internal. The key under which the module caches its result, so that the next run can skip it.
     type: str
     default: ''
 """
@@ -134,7 +137,7 @@ EXAMPLES = r"""
 
 RETURN = r"""
 installed:
-  description: The packages that were set up, with what they needed.
+  description: The packages that were installed, including dependencies.
   type: list
   elements: str
   returned: always
@@ -144,16 +147,16 @@ missing:
   elements: str
   returned: with O(defer=true)
 versions:
-  description: The version of each package that the host has.
+  description: The installed version of each package.
   type: dict
   returned: with O(defer=true)
 users:
-  description: The users that were made.
+  description: The users that were created.
   type: list
   elements: str
   returned: always
 data:
-  description: Whether the host has data of the service; false when O(data) does not say how to tell.
+  description: Whether the host has data for the service. Always false without O(data).
   type: bool
   returned: always
 """
@@ -203,38 +206,40 @@ def main() -> None:
     )
     try:
         data = bool(module.params["data"]) and packages.insist(**module.params["data"])
-        wanted = packages.read_missing(module.params["names"])
+        missing = packages.read_missing(module.params["names"])
         if module.params["requires"]:
             unit, options = module.params["requires"]["unit"], dict(module.params["requires"])
             del options["unit"]
             requires = requirements.Wanted(**options)
-            # Later the service itself listens there.
-            if not wanted or (unit and member.read_units([unit])[0].runs):
+            # Once installed, the service itself listens on these ports.
+            if not missing or (unit and member.read_units([unit])[0].runs):
                 requires = dataclasses.replace(requires, ports=())
             problems = requirements.judge(requires, requirements.read(requires))
             if problems:
                 module.fail_json(msg="nothing was changed: " + "; ".join(problems), problems=problems)
         if not module.check_mode:
-            packages.allow_services()  # a run that was killed while it installed may have forbidden them
+            packages.allow_services()  # a run killed during an installation may have left service starts blocked
             packages.put_back(module.params["before"])
         pinned = packages.pin(module.params["pins"], check=module.check_mode)
         if module.params["defer"]:
             versions = packages.read_versions(module.params["names"])
-            module.exit_json(changed=bool(pinned), installed=[], users=[], data=data, missing=wanted, versions=versions)
-        # Before the packages: a vendor's own script takes those that are there.
+            module.exit_json(
+                changed=bool(pinned), installed=[], users=[], data=data, missing=missing, versions=versions
+            )
+        # Create the users first, so that vendor maintainer scripts reuse them.
         users = packages.add_users(module.params["users"], check=module.check_mode)
         installed: list[str] = []
-        if wanted:
+        if missing:
             with packages.in_place({} if module.check_mode else module.params["before"]):
-                installed = packages.install(wanted, check=module.check_mode)
+                installed = packages.install(missing, check=module.check_mode)
     except Failed as error:
         module.fail_json(msg=str(error))
     result = {"installed": installed, "users": users, "data": data}
-    # What a host has to be can change without a file that tells.
-    if not (wanted or users or module.check_mode or module.params["requires"] or module.params["pins"]):
+    # Host requirements can stop being met without any file changing, so such results are not cached.
+    if not (missing or users or module.check_mode or module.params["requires"] or module.params["pins"]):
         files = [module.params["data"]["files"]] if module.params["data"] else []
         settled.leave(module.params["mark"], result, [*settled.ACCOUNTS, *packages.RESTS_ON], files)
-    module.exit_json(changed=bool(wanted or users or pinned), **result)
+    module.exit_json(changed=bool(missing or users or pinned), **result)
 
 
 if __name__ == "__main__":

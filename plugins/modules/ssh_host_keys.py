@@ -7,74 +7,74 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: ssh_host_keys
-short_description: Make, try and give up the host keys of sshd
+short_description: Generate, verify and retire sshd host keys
 version_added: 0.1.0
 author:
   - Holdfast founders (@holdfast)
 description:
-  - A host has its keys of SSH in generations, named after the versions of the secret C(base/ssh_host_keys), which is
-    nothing but that name. The keys are made on the host, and only public ones leave it.
-  - The first generation are the keys that sshd had before. A key of the same type is made for each of them when the
-    secret has a next value.
-  - On the controller the files of known hosts are kept up, those that the connection to this host reads, as C(ssh -G)
-    names them, and those of O(known_hosts). Beside each line with a key of the host there is one with its other key of
-    that type, with the same names; a file that knows nothing of the host stays as it is.
+  - SSH host keys are organized in generations, named after the versions of the secret C(base/ssh_host_keys). The secret
+    is only a name. Keys are generated on the host, and only public keys leave it.
+  - The first generation consists of the keys that sshd already had. When the secret has a next value, a new key of the
+    same type is generated for each of them.
+  - On the controller, the module updates the known_hosts files that the connection to this host reads, as reported by
+    C(ssh -G), and the files in O(known_hosts). For each entry with one of the host's keys, it adds an entry with the
+    same names and the host's other key of that type. Files without an entry for the host are left unchanged.
 attributes:
   check_mode:
     support: full
-    description: Changes nothing. Keys that would be made have no files yet.
+    description: Changes nothing. Keys that would be generated have no files yet.
   diff_mode:
     support: none
     description: There is nothing to show.
 options:
   state:
     description:
-      - V(present) makes what is missing, and lets the controller know of it.
-      - V(tried) fails unless an sshd with the keys of the next generation proves itself with them, on this host.
-      - V(served) fails unless the running sshd shows the keys of the current generation.
-      - V(trimmed) does the same. Then it removes the keys of which sshd does not know any more, and the controller
-        forgets them.
+      - V(present) generates the missing keys and adds them to the known_hosts files on the controller.
+      - V(tried) fails unless a temporary sshd on this host can authenticate itself with the next generation's keys.
+      - V(served) fails unless the running sshd presents the current generation's keys.
+      - V(trimmed) does the same. It then removes the keys that are no longer in the sshd configuration, both from the
+        host and from the known_hosts files on the controller.
     type: str
     choices: [present, tried, served, trimmed]
     default: present
   known_hosts:
-    description: Further files on the controller, C(known_hosts) for others to read. They have to be there.
+    description: Additional C(known_hosts) files on the controller to update for other users. The files must exist.
     type: list
     elements: path
     default: []
   generations:
-    description: Private. The names of the generations.
+    description: Internal. The names of the generations.
     type: dict
   mark:
-    description: Private. What this module keeps its answer under, so that the next run need not ask.
+    description: Internal. The key under which the module caches its result, so that the next run can skip it.
     type: str
     default: ''
 notes:
-  - Keep O(state=trimmed) for when sshd was reloaded without the old keys.
+  - Use O(state=trimmed) only after sshd has been reloaded without the old keys.
 seealso:
   - module: holdfast.platform.rotation
 """
 
 EXAMPLES = r"""
-- name: Make the keys that sshd shows, or is to show
+- name: Generate any missing sshd host keys
   holdfast.platform.ssh_host_keys:
   register: host_keys
 """
 
 RETURN = r"""
 files:
-  description: The files of the private keys, in the order in which sshd has to list them.
+  description: The private key files, in the order in which sshd must list them.
   type: list
   elements: str
   returned: success
   sample: [/etc/ssh/holdfast/5a1e/ssh_host_ed25519_key]
 public_keys:
-  description: Their public parts.
+  description: The corresponding public keys.
   type: list
   elements: str
   returned: success
 current:
-  description: Those of them that belong to the current generation.
+  description: The public keys of the current generation.
   type: list
   elements: str
   returned: success
@@ -102,16 +102,16 @@ def main() -> None:
         supports_check_mode=True,
     )
     if module.params["generations"] is None:
-        module.fail_json(msg="this module is called by its action plugin only")
+        module.fail_json(msg="this module can only be called through its action plugin")
     try:
-        found = ssh_host_keys.ensure(
+        result = ssh_host_keys.ensure(
             module.params["state"], ssh_host_keys.Wanted(**module.params["generations"]), check=module.check_mode
         )
     except Failed as failure:
         module.fail_json(msg=str(failure))
-    if module.params["state"] == "present" and not (found["changed"] or module.check_mode):
-        settled.leave(module.params["mark"], found, [ssh_host_keys.SSHD, *found["files"]], ssh_host_keys.RESTS_ON)
-    module.exit_json(**found)
+    if module.params["state"] == "present" and not (result["changed"] or module.check_mode):
+        settled.leave(module.params["mark"], result, [ssh_host_keys.SSHD, *result["files"]], ssh_host_keys.RESTS_ON)
+    module.exit_json(**result)
 
 
 if __name__ == "__main__":

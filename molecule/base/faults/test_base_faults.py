@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What happens when somebody gets the foundation wrong: nothing, and they are told why."""
+"""An invalid base configuration changes nothing and fails with a clear reason."""
 
 from __future__ import annotations
 
@@ -21,14 +21,14 @@ OWNED = (
 )
 
 
-# What a run would change before its mistake is found, if it was not looked for first: an account, and the host's name.
+# Changes that a run would make if it did not validate first: a new account and a new host name.
 KEY = "ssh-ed25519 AAAA ada@laptop"
 NEWCOMER = {"newcomer": {"keys": [KEY]}}
 FRESH = {"base_users": NEWCOMER, "__base_name": "renamed"}
 
 
 def fingerprint(lab: RunningLab) -> str:
-    """Names, modes and contents of what base owns on a host, its accounts and its name."""
+    """Return the names, modes and checksums of the files that base manages, the accounts and the host name."""
     files = f"sudo find {OWNED} -type f -exec stat -c '%n %a %U' {{}} + -exec sha256sum {{}} + | sort"
     command = f"{files}; getent passwd; getent group; hostname"
     return lab.ssh(HOST, command).stdout
@@ -51,13 +51,13 @@ def run(lab: RunningLab, variables: dict[str, object], *options: str) -> subproc
         ({"base_journal_size": "{{ no_such_variable }}"}, "no_such_variable"),
     ],
     ids=[
-        "a value that is not allowed",
-        "what nft refuses",
-        "no network",
-        "what sshd refuses",
-        "no key",
-        "no name",
-        "an undefined variable",
+        "invalid choice",
+        "rejected by nft",
+        "invalid network",
+        "rejected by sshd",
+        "invalid key",
+        "invalid user name",
+        "undefined variable",
     ],
 )
 def test_a_mistake_changes_nothing_and_is_named(lab: RunningLab, variables: dict[str, object], reason: str) -> None:
@@ -71,11 +71,11 @@ def test_a_mistake_changes_nothing_and_is_named(lab: RunningLab, variables: dict
 @pytest.mark.contract
 def test_whoever_locks_the_controller_out_is_rolled_back(lab: RunningLab) -> None:
     before = fingerprint(lab)
-    begin = time.monotonic()
+    started = time.monotonic()
     result = run(lab, FRESH | {"site_admin": ["192.0.2.1"], "base_confirm_within": 15})
     assert result.returncode != 0, result.stdout
     while lab.ssh(HOST, "true", check=False).returncode:
-        assert time.monotonic() - begin < 90, "still locked out"
+        assert time.monotonic() - started < 90, "still locked out"
         time.sleep(1)
     assert fingerprint(lab) == before
     assert run(lab, {}).returncode == 0

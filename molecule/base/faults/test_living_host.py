@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The foundation on a host with a life of its own: people with passwords, others' firewalls, cloud-init, tunnels."""
+"""The base role on a host that is already in use: users with passwords, other firewalls, cloud-init and tunnels."""
 
 from __future__ import annotations
 
@@ -28,7 +28,7 @@ def run(lab: RunningLab, variables: dict[str, object], *options: str) -> subproc
 
 @pytest.fixture
 def anna(lab: RunningLab) -> Iterator[dict[str, object]]:
-    """Somebody whose sudo wants a password; what a run needs to be hers."""
+    """Create a user whose sudo requires a password, and yield the variables to run as that user."""
     key = (lab.lab.home / "id_ed25519.pub").read_text(encoding="utf-8")
     lab.run(HOST, f"useradd --create-home --shell /bin/bash --groups sudo {ANNA}; chpasswd", f"{ANNA}:Geheim-7\n")
     lab.run(HOST, f"install -d -o {ANNA} ~{ANNA}/.ssh; cat > ~{ANNA}/.ssh/authorized_keys", key)
@@ -50,7 +50,7 @@ def test_who_has_a_password_gets_root_before_and_after(lab: RunningLab, anna: di
 
 
 def test_who_logs_in_is_known_where_only_ssh_says_so(lab: RunningLab) -> None:
-    """As where ~/.ssh/config names the user, and neither the inventory nor a setting does."""
+    """Simulate a user that is set only in ~/.ssh/config, not in the inventory or a setting."""
 
     def login(user: str, **variables: object) -> subprocess.CompletedProcess[str]:
         options = f"-o User={user} -o ControlPath=none"
@@ -73,8 +73,10 @@ def test_an_agent_may_offer_several_keys(lab: RunningLab, tmp_path: Path) -> Non
         subprocess.run(["ssh-keygen", "-q", "-t", "ed25519", "-N", "", "-f", key], check=True)
     login = lab.lab.ssh_command(lab.address(HOST))
     offered = [argument for key in others for argument in ("-i", str(key))]
-    said = subprocess.run([login[0], *offered, *login[1:], "id -un"], capture_output=True, text=True, check=True).stdout
-    assert said == "deploy\n"
+    output = subprocess.run(
+        [login[0], *offered, *login[1:], "id -un"], capture_output=True, text=True, check=True
+    ).stdout
+    assert output == "deploy\n"
 
 
 def test_others_keep_their_tables_when_the_firewall_restarts(lab: RunningLab) -> None:
@@ -96,22 +98,22 @@ def test_a_table_that_moved_as_advised_stays_as_it_is(lab: RunningLab) -> None:
 
 
 def test_files_that_somebody_wrote_come_back(lab: RunningLab) -> None:
-    """By the command of docs/operations/assess.md."""
+    """Use the command documented in docs/operations/assess.md."""
     page = (ROOT / "docs/operations/assess.md").read_text(encoding="utf-8")
     [options] = re.findall(r"^\$ ansible \S+ (.* generation=0 .*)$", page, re.MULTILINE)
     argv = ["ansible", "-i", str(lab.inventory), HOST, *shlex.split(options)]
     files = ("/etc/hosts", "/etc/nftables.conf", "/etc/chrony/chrony.conf")
 
-    def go_back() -> None:
+    def restore_originals() -> None:
         good(subprocess.run(argv, cwd=ROOT, env=lab.environment(), capture_output=True, text=True, check=False))
 
-    go_back()  # to a host that knows nothing of ours
+    restore_originals()  # start from a host without any Holdfast files
     for file in files:
         lab.run(HOST, f"echo '# by hand' >> {file}")
     before = lab.run(HOST, f"cat {' '.join(files)}")
     good(run(lab, {}))
     assert "by hand" not in lab.run(HOST, f"cat {' '.join(files)}")
-    go_back()
+    restore_originals()
     assert lab.run(HOST, f"cat {' '.join(files)}") == before
     good(run(lab, {}))
 
@@ -125,9 +127,9 @@ def test_a_jump_host_lets_connections_through(lab: RunningLab, tmp_path: Path) -
     def banner() -> str:
         with subprocess.Popen(through, stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True) as ssh:
             assert ssh.stdout
-            said = ssh.stdout.read(4)
+            output = ssh.stdout.read(4)
             ssh.kill()
-        return said
+        return output
 
     assert banner() == ""
     good(run(lab, {}, "-i", str(inventory)))
@@ -150,7 +152,7 @@ export DEBIAN_FRONTEND=noninteractive
 apt-get -qq install -y --no-install-recommends -o Dpkg::Options::=--force-confold cloud-init
 systemctl enable cloud-init-main cloud-init-local cloud-init-network
 """
-# Only what is looked at, and no question to a metadata service.
+# Enable only the modules under test, and never query a metadata service.
 CONFIG = """
 datasource_list: [NoCloud]
 network: {config: disabled}

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What a router sends of its own accord, behind a host's firewall. A lab has no IPv6, so two private networks do it."""
+"""DHCPv6, MLD and IGMP traffic through a host's firewall. The lab has no IPv6, so two network namespaces are used."""
 
 from __future__ import annotations
 
@@ -61,5 +61,5 @@ def test_a_host_hears_what_keeps_its_addresses_and_groups(lab: RunningLab, tmp_p
     for name, text in {"rules": rules, "router.py": ROUTER, "host.py": HOST}.items():
         (tmp_path / name).write_text(text, encoding="utf-8")
     argv = ["unshare", "-n", "bash", "-c", LINK, "link", str(tmp_path)]
-    done = subprocess.run(argv, capture_output=True, text=True, check=False, timeout=60)
-    assert done.stdout.split() == ["DHCPv6", "IGMP", "MLD"], done.stderr
+    result = subprocess.run(argv, capture_output=True, text=True, check=False, timeout=60)
+    assert result.stdout.split() == ["DHCPv6", "IGMP", "MLD"], result.stderr

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Ports that containers publish, behind a host's firewall: private networks stand for a caller, the host and a pod."""
+"""Published container ports behind a host's firewall. Network namespaces simulate a client, the host and a pod."""
 
 from __future__ import annotations
 
@@ -43,5 +43,5 @@ def test_a_published_port_is_open_for_whom_a_flow_lets_in(lab: RunningLab, tmp_p
     assert allowed
     (tmp_path / "rules").write_text(rules, encoding="utf-8")
     argv = ["unshare", "-n", "bash", "-c", LINK, "link", str(tmp_path), allowed[1]]
-    done = subprocess.run(argv, capture_output=True, text=True, check=False, timeout=60)
-    assert done.stdout.split() == ["22"], done.stderr
+    result = subprocess.run(argv, capture_output=True, text=True, check=False, timeout=60)
+    assert result.stdout.split() == ["22"], result.stderr

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""An address that two hosts of one network share, behind the firewall that base gives them."""
+"""A virtual IP (VIP) shared by two hosts on one network, behind the firewall of the base role."""
 
 from __future__ import annotations
 
@@ -35,7 +35,7 @@ print(urllib.request.urlopen(sys.argv[1], timeout=1, context=context).status)
 
 
 class Shared:
-    """The address, and an inventory in which the hosts share it for a service of theirs."""
+    """The VIP, and an inventory in which two hosts share it for a test service."""
 
     def __init__(self, lab: RunningLab, inventory: Path) -> None:
         self.lab, self.inventory = lab, inventory
@@ -52,8 +52,8 @@ class Shared:
         inventory.write_text(yaml.safe_dump({"keepalived": group}), encoding="utf-8")
 
     def serve(self) -> None:
-        """Let both hosts have the service, with one certificate."""
-        names = ",".join(f"IP:{one}" for one in (self.address, *map(self.lab.address, HOLDERS)))
+        """Start the service on both hosts with the same certificate."""
+        names = ",".join(f"IP:{address}" for address in (self.address, *map(self.lab.address, HOLDERS)))
         key = "-newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -keyout -"
         certificate = self.lab.run(CLIENT, f"openssl req -x509 -subj /CN=x -addext subjectAltName={names} {key}")
         for host in (*HOLDERS, CLIENT):
@@ -63,28 +63,30 @@ class Shared:
             self.begin(host)
 
     def begin(self, host: str) -> None:
-        """Start the service of a host."""
+        """Start the service on a host."""
         self.lab.run(host, "systemd-run --quiet --unit=shared python3 /run/shared.py")
 
     def play(self, playbook: str, *options: str) -> subprocess.CompletedProcess[str]:
-        """Run a playbook for the hosts that share the address."""
+        """Run a playbook on the hosts that share the VIP."""
         return self.lab.play(ROOT / playbook, "-i", str(self.inventory), "--limit", ",".join(HOLDERS), *options)
 
     def holder(self, *but: str) -> str:
-        """The one host that has the address, and answers there; another one than these. Fails after a minute."""
-        look, ask = f"ip -4 -o address show to {self.address}", f"python3 - https://{self.address}:8443/"
+        """Wait up to a minute until exactly one host, not in `but`, holds the VIP and responds. Return that host."""
+        show_address, request = f"ip -4 -o address show to {self.address}", f"python3 - https://{self.address}:8443/"
 
         def held() -> str:
-            have = [host for host in HOLDERS if self.lab.run(host, look, check=False)]  # one that is dead has nothing
-            assert len(have) == 1 and have[0] not in but, f"it is with {have}"
-            return have[0] if self.lab.run(CLIENT, ask, ASK, check=False) else ""
+            holders = [
+                host for host in HOLDERS if self.lab.run(host, show_address, check=False)
+            ]  # a dead host returns nothing
+            assert len(holders) == 1 and holders[0] not in but, f"the VIP is held by {holders}"
+            return holders[0] if self.lab.run(CLIENT, request, ASK, check=False) else ""
 
-        return str(eventually(held, 60, f"{self.address} answers", 0.1))
+        return str(eventually(held, 60, f"{self.address} responds", 0.1))
 
     def ready(self, host: str) -> None:
-        """Wait until keepalived would let a host have the address, whose service answers again."""
+        """Wait until keepalived makes a host eligible for the VIP after its service has recovered."""
         last = "journalctl --unit keepalived --output cat --grep 'Entering .* STATE' --lines 1"
-        eventually(lambda: "BACKUP" in self.lab.run(host, last), 30, f"{host} could take the address")
+        eventually(lambda: "BACKUP" in self.lab.run(host, last), 30, f"{host} is eligible for the VIP")
 
 
 @pytest.fixture
@@ -106,20 +108,20 @@ def test_a_shared_address_is_with_a_host_that_serves(lab: RunningLab, shared: Sh
     unchanged(shared.play(*site, "--check"))
     good(shared.play("playbooks/verify.yml", "--tags", "keepalived"))
 
-    for _ in HOLDERS:  # each comes back once: the one of higher priority would take the address if it was let
+    for _ in HOLDERS:  # each host recovers once; with preemption, the higher-priority host would take the VIP back
         first = shared.holder()
-        begin = time.monotonic()
+        started = time.monotonic()
         lab.run(first, "systemctl stop shared")
         second = shared.holder(first)
-        print(f"the service ended: the address answers again after {time.monotonic() - begin:.1f} s")
+        print(f"service stopped: the VIP responds again after {time.monotonic() - started:.1f} s")
         shared.begin(first)
         shared.ready(first)
-        time.sleep(5)  # it would wait for less than 4: three announcements and the skew (RFC 9568, 6.1)
-        assert shared.holder() == second, "who comes back must not take the address from one that serves"
-    begin = time.monotonic()
+        time.sleep(5)  # preemption would take less than 4 s: three advertisements plus the skew time (RFC 9568, 6.1)
+        assert shared.holder() == second, "a recovered host must not preempt a healthy VIP holder"
+    started = time.monotonic()
     lab.stop(second)
     try:
         shared.holder(second)
-        print(f"the host died: the address answers again after {time.monotonic() - begin:.1f} s")
+        print(f"host down: the VIP responds again after {time.monotonic() - started:.1f} s")
     finally:
         lab.start(second)

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Jobs that have a part of the site's hosts want the same of them as a run with all."""
+"""Sliced jobs, which each get a subset of the site's hosts, produce the same configuration as a full run."""
 
 from __future__ import annotations
 

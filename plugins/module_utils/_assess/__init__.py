@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A host as it is, before anything of ours is there. It only reads; what it means is the controller's to say."""
+"""Read-only inspection of a host before its first deployment. The controller evaluates the results."""
 
 from __future__ import annotations

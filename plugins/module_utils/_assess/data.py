@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Data of services that are on a host already, and the file systems where data lie or would lie."""
+"""Existing service data on a host, and the file systems that hold or will hold service data."""
 
 from __future__ import annotations
 
@@ -12,20 +12,22 @@ from collections.abc import Iterable
 from pathlib import Path
 from typing import Any
 
-#: Files of one server's data that are counted at most: a look, no audit.
+#: Maximum number of files counted per data directory. An estimate is enough.
 MOST = 5000
-#: What our roles call their own directories, below those of the distribution.
+#: Names of the subdirectories that our roles create under the distribution's data directories.
 OURS = frozenset({"holdfast", "drill"})
 
 
 def find(patterns: Iterable[str], root: Path = Path("/")) -> dict[str, dict[str, int]]:
-    """Return {directory: {bytes, files, written}} of data that files of the patterns tell of.
+    """Return {directory: {bytes, files, written}} for the directories that contain a file matching the patterns.
 
-    written: when something in them changed last, in seconds since 1970. Data in a directory of ours are left out.
+    written: the latest modification time, as a Unix timestamp. Directories managed by Holdfast are skipped.
     """
-    places = {path.parent for pattern in patterns for path in root.glob(pattern.lstrip("/"))}
+    directories = {path.parent for pattern in patterns for path in root.glob(pattern.lstrip("/"))}
     return {
-        "/" + str(place.relative_to(root)): _measure(place) for place in sorted(places) if not OURS & {*place.parts}
+        "/" + str(directory.relative_to(root)): _measure(directory)
+        for directory in sorted(directories)
+        if not OURS & {*directory.parts}
     }
 
 
@@ -34,35 +36,35 @@ def _measure(place: Path) -> dict[str, int]:
     for directory, _, names in os.walk(place):
         for name in names:
             try:
-                found = Path(directory, name).lstat()
-            except FileNotFoundError:  # a living server removes some
+                info = Path(directory, name).lstat()
+            except FileNotFoundError:  # a running server may delete files
                 continue
-            sizes.append(found.st_size)
-            written = max(written, found.st_mtime)
+            sizes.append(info.st_size)
+            written = max(written, info.st_mtime)
             if len(sizes) == MOST:
                 return {"bytes": sum(sizes), "files": MOST, "written": int(written)}
     return {"bytes": sum(sizes), "files": len(sizes), "written": int(written)}
 
 
 def space(patterns: Iterable[str]) -> dict[str, dict[str, Any]]:
-    """Return {mount point: {free, type, read_only}} of where data of the patterns lie or would lie; free is in MiB."""
+    """Return {mount point: {free, type, read_only}} for the current or future data directories; free is in MiB."""
     mounts = _mounts(Path("/proc/self/mountinfo").read_text(encoding="utf-8"))
-    found = {}
+    usage = {}
     for pattern in patterns:
-        place = Path(pattern.partition("*")[0]).parent
-        while not place.exists():
-            place = place.parent
-        while str(place) not in mounts:
-            place = place.parent
-        found[str(place)] = {"free": shutil.disk_usage(place).free // 2**20, **mounts[str(place)]}
-    return found
+        path = Path(pattern.partition("*")[0]).parent
+        while not path.exists():
+            path = path.parent
+        while str(path) not in mounts:
+            path = path.parent
+        usage[str(path)] = {"free": shutil.disk_usage(path).free // 2**20, **mounts[str(path)]}
+    return usage
 
 
 def _mounts(text: str) -> dict[str, dict[str, Any]]:
-    """Read proc_pid_mountinfo(5): the fifth field is the place, the type follows a lone dash."""
-    found = {}
+    """Parse proc_pid_mountinfo(5): the fifth field is the mount point, and the type follows a single dash."""
+    mounts = {}
     for line in text.splitlines():
         first, _, second = line.partition(" - ")
-        place = re.sub(r"\\([0-7]{3})", lambda code: chr(int(code[1], 8)), first.split()[4])
-        found[place] = {"type": second.split()[0], "read_only": "ro" in first.split()[5].split(",")}
-    return found
+        mount_point = re.sub(r"\\([0-7]{3})", lambda code: chr(int(code[1], 8)), first.split()[4])
+        mounts[mount_point] = {"type": second.split()[0], "read_only": "ro" in first.split()[5].split(",")}
+    return mounts

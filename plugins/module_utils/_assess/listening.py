@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Which programs listen on a host, and the units that they belong to."""
+"""Listening processes on a host and their systemd units."""
 
 from __future__ import annotations
 
@@ -17,37 +17,37 @@ UNIT = re.compile(r"/([^/\n]+\.(?:service|scope))(?=[/\n]|$)")
 
 
 def read() -> list[dict[str, Any]]:
-    """Ask the kernel; as root, for others' programs have no name otherwise. Raises Failed."""
+    """List the listening sockets. Requires root to see the process names of other users. Raises Failed."""
     return parse(run(["ss", "-Hltunp"], timeout=30).out, unit_of)
 
 
 def parse(text: str, unit: Callable[[str], str]) -> list[dict[str, Any]]:
-    """{protocol, address, port, program, unit} of each line of `ss -Hltunp` that has a program, each once.
+    """Return a unique {protocol, address, port, program, unit} for each line of `ss -Hltunp` that has a process.
 
-    Sockets without one are the kernel's, or those of a network namespace around this host. unit: gives that of a
-    process, by its number.
+    Sockets without a process belong to the kernel, or to a network namespace that encloses this host. unit: returns the
+    unit for a PID.
     """
-    found = []
+    listeners = []
     for line in text.splitlines():
         protocol, _, _, _, local, *_ = line.split()
         address, _, port = local.rpartition(":")
         for program, process in USER.findall(line)[:1]:
-            one = {
+            listener = {
                 "protocol": protocol,
                 "address": address.partition("%")[0].strip("[]"),
                 "port": int(port),
                 "program": program,
                 "unit": unit(process),
             }
-            if one not in found:
-                found.append(one)
-    return found
+            if listener not in listeners:
+                listeners.append(listener)
+    return listeners
 
 
 def unit_of(process: str) -> str:
-    """Return the innermost systemd unit of a process; empty for one without, or that has ended."""
+    """Return the innermost systemd unit of a process, or an empty string if it has none or has exited."""
     try:
-        groups = Path(f"/proc/{process}/cgroup").read_text(encoding="utf-8")
+        cgroups = Path(f"/proc/{process}/cgroup").read_text(encoding="utf-8")
     except OSError:
         return ""
-    return next(iter(UNIT.findall(groups)[::-1]), "")
+    return next(iter(UNIT.findall(cgroups)[::-1]), "")

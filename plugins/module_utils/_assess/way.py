@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The way in: where the run comes from, as whom, and the address by which a host reaches others."""
+"""Access to a host: the SSH client address, the login user, and the source addresses for outbound connections."""
 
 from __future__ import annotations
 
@@ -12,14 +12,14 @@ import socket
 from collections.abc import Iterable
 from pathlib import Path
 
-#: Discard. A datagram socket that is connected has asked for its way, and sent nothing.
+#: The discard port. Connecting a UDP socket looks up the route without sending anything.
 PORT = 9
 
 
 def origin() -> str:
-    """Return the address that the run's SSH connection comes from; empty when it came another way.
+    """Return the client address of the run's SSH connection, or an empty string if the run does not use SSH.
 
-    sudo takes the variable away from its children, so it is read from the processes above.
+    sudo removes SSH_CONNECTION from the environment, so the variable is read from the ancestor processes.
     """
     process = os.getpid()
     while process > 1:
@@ -36,12 +36,12 @@ def origin() -> str:
 
 
 def user() -> str:
-    """Return who has logged in, before sudo."""
+    """Return the login user, before sudo."""
     return os.environ.get("SUDO_USER") or pwd.getpwuid(os.getuid()).pw_name
 
 
 def has_keys(name: str) -> bool:
-    """Tell whether a user has keys to log in with, where sshd looks after a run."""
+    """Return whether a user has authorized keys in a location that sshd still reads after the deployment."""
     with contextlib.suppress(KeyError, OSError):
         files = [Path(pwd.getpwnam(name).pw_dir, ".ssh/authorized_keys"), Path("/etc/ssh/authorized_keys", name)]
         return any(file.is_file() and file.stat().st_size for file in files)
@@ -49,13 +49,13 @@ def has_keys(name: str) -> bool:
 
 
 def leaves_by(peers: Iterable[str]) -> dict[str, str]:
-    """Return {address of another host: own address by which connections to it leave}; empty without a way there."""
-    found = {}
+    """Return {peer address: local source address}. The source address is empty if there is no route."""
+    sources = {}
     for peer in peers:
-        with socket.socket(socket.AF_INET6 if ":" in peer else socket.AF_INET, socket.SOCK_DGRAM) as way:
+        with socket.socket(socket.AF_INET6 if ":" in peer else socket.AF_INET, socket.SOCK_DGRAM) as probe:
             try:
-                way.connect((peer, PORT))
-                found[peer] = way.getsockname()[0]
+                probe.connect((peer, PORT))
+                sources[peer] = probe.getsockname()[0]
             except OSError:
-                found[peer] = ""
-    return found
+                sources[peer] = ""
+    return sources

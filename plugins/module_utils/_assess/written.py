@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Files of a host that somebody wrote: neither a package's, as it brought them, nor one of our bundles'."""
+"""Locally modified files: those that differ from the packaged version and do not belong to a bundle."""
 
 from __future__ import annotations
 
@@ -14,52 +14,56 @@ from typing import Any
 from ansible_collections.holdfast.platform.plugins.module_utils._bundle import store
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import run
 
-#: What ucf has put in place: the sums of files as packages brought them, which dpkg does not know (ucf(1)).
+#: Checksums of the packaged files that ucf installed, which dpkg does not track (ucf(1)).
 UCF = Path("/var/lib/ucf/hashfile")
 
 
 def read(paths: Iterable[str], root: Path = store.ROOT) -> dict[str, list[str]]:
-    """Return {path: units} of those of the paths that somebody wrote.
+    """Return {path: units} for the paths that were modified locally.
 
-    units: those that run, of the package that the file belongs to. Raises Failed, OSError.
+    units: the running units of the package that owns the file. Raises Failed, OSError.
     """
     owned = store.owned_by_others(root, "")
-    there = [path for path in paths if path not in owned and Path(path).is_file()]
-    if not there:
+    existing = [path for path in paths if path not in owned and Path(path).is_file()]
+    if not existing:
         return {}
     listing = run(["dpkg-query", "-W", "-f", "${Package}\n${Conffiles}\n"]).out
-    brought = sums(listing, UCF.read_text(encoding="utf-8") if UCF.is_file() else "")
-    written = [path for path in there if hashlib.md5(Path(path).read_bytes()).hexdigest() not in brought.get(path, ())]  # noqa: S324 - dpkg's sums
+    packaged = sums(listing, UCF.read_text(encoding="utf-8") if UCF.is_file() else "")
+    modified = [
+        path
+        for path in existing
+        if hashlib.md5(Path(path).read_bytes()).hexdigest() not in packaged.get(path, ())  # noqa: S324 - dpkg uses MD5
+    ]
     running = run(["systemctl", "list-units", "--type=service", "--state=running", "--plain", "--no-legend"]).out
     names = {line.split()[0] for line in running.splitlines()}
-    return {path: sorted(names & _units(owners(listing).get(path, ""))) for path in written}
+    return {path: sorted(names & _units(owners(listing).get(path, ""))) for path in modified}
 
 
 def sums(listing: str, ucf: str) -> Mapping[str, set[str]]:
-    """Return {path: MD5 sums of it as its package brought it}.
+    """Return {path: MD5 checksums of the packaged versions}.
 
-    listing: a line with each package's name, then one for each of its files: ` path sum`. ucf: `sum  path` a line.
+    listing: a line with each package name, followed by ` path sum` for each conffile. ucf: `sum  path` on each line.
     """
-    found: dict[str, set[str]] = {}
+    checksums: dict[str, set[str]] = {}
     for path, md5 in re.findall(r"^ (/.+?) ([0-9a-f]{32})", listing, re.MULTILINE):
-        found.setdefault(path, set()).add(md5)
+        checksums.setdefault(path, set()).add(md5)
     for md5, path in re.findall(r"^([0-9a-f]{32})\s+(/.+)$", ucf, re.MULTILINE):
-        found.setdefault(path, set()).add(md5)
-    return found
+        checksums.setdefault(path, set()).add(md5)
+    return checksums
 
 
 def owners(listing: str) -> dict[str, str]:
-    """Return {path: package} of the same listing."""
-    found, package = {}, ""
+    """Return {path: package} for a listing in the format that `sums` takes."""
+    packages, package = {}, ""
     for line in listing.splitlines():
         if line.startswith(" "):
-            found[line[1:].rsplit(" ", 1)[0]] = package
+            packages[line[1:].rsplit(" ", 1)[0]] = package
         elif line:
             package = line
-    return found
+    return packages
 
 
 def _units(package: str) -> set[str]:
-    """Return the units that a package brings."""
+    """Return the units that a package ships."""
     files: Any = run(["dpkg-query", "-L", package], check=False).out.splitlines() if package else []
     return {Path(file).name for file in files if "/systemd/system/" in file}

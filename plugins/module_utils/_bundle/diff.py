@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""What `--diff` shows of one changed path. Secrets and binary files show only that they change."""
+"""The `--diff` output for a changed path. The content of secret and binary files is never shown."""
 
 from __future__ import annotations
 
@@ -14,24 +14,24 @@ from .plan import State
 # Ansible's own limit for diffs (MAX_FILE_SIZE_FOR_DIFF), bytes
 LIMIT = 104448
 READABLE_FOR_OTHERS = 0o004
-# What is shorter than this in a secret file is an everyday word
+# Shorter strings in a secret file are treated as common words and not masked
 SHORTEST = 6
 
 
 def is_secret(state: State) -> bool:
-    """A file that others may not read, by its mode."""
+    """Return whether the state is a file that is not world-readable."""
     return state["type"] == "file" and not state["mode"] & READABLE_FOR_OTHERS
 
 
 def is_shown(state: State) -> bool:
-    """A file whose content may be shown, unless it turns out to be binary."""
+    """Return whether the state is a file whose content may be shown, unless it turns out to be binary."""
     return state["type"] == "file" and state["size"] <= LIMIT and not is_secret(state)
 
 
 def show(path: str, before: State, after: State, texts: dict[str, bytes]) -> list[dict[str, str]]:
-    """Diff entries as Ansible prints them.
+    """Return diff entries in Ansible's format.
 
-    texts: {sha256: bytes} of the contents that may be shown; a missing one is too large.
+    texts: {sha256: bytes} for the contents that may be shown. A missing entry means that the file is too large.
     """
     entries = []
     reason = _hidden(before, after, texts)
@@ -48,7 +48,7 @@ def show(path: str, before: State, after: State, texts: dict[str, bytes]) -> lis
 
 
 def mask(text: str, secrets: Iterable[bytes]) -> str:
-    """A program's output without the lines of secret files and the values in them, should it have quoted any."""
+    """Mask any lines and values from secret files that appear in a command's output."""
     hidden = set()
     for data in secrets:
         for line in data.decode(errors="replace").splitlines():
@@ -70,7 +70,7 @@ def _text_differs(before: State, after: State) -> bool:
 
 def _hidden(before: State, after: State, texts: dict[str, bytes]) -> str:
     if is_secret(before) or is_secret(after):
-        return "only its owner or group may read it"
+        return "not world-readable"
     for state in (before, after):
         if state["type"] == "file":
             data = texts.get(state["sha256"])

@@ -4,17 +4,17 @@
 
 """The bundle engine: one configuration transaction on a managed host.
 
-A transaction goes: recover what an interrupted one left, compare, validate in a private view, stage beside the
-targets, make the journal durable, swap by renames, move `current`, note pending effects, remove the journal.
+A transaction recovers any interrupted transaction, compares, validates in a private mount namespace, stages files next
+to their targets, syncs the journal, swaps by rename, updates `current`, records pending effects and drops the journal.
 
-The journal's `phase` tells recovery what may have become visible:
+The journal's `phase` records which changes may be visible, and so what recovery has to do:
 
-    staging     nothing: staged files are swept away
-    swapping    anything: every step is undone, unless `current` has already moved, then the rest is finished
-    confirming  everything, but the controller has not confirmed it: undone, and `activate` is run again
+    staging     none: the staged files are removed
+    swapping    any: every step is undone, or the transaction is completed if `current` was already updated
+    confirming  all, but the controller has not confirmed them: every step is undone, and `activate` runs again
 
-`current` is the only word on which generation is in force. Whoever holds the host's lock and finds the journal decides
-its fate; that is how a confirmation and the timer that fires at the same moment can't both win.
+`current` is the only authority on the active generation. The process that holds the host lock and finds the journal
+decides the outcome, so a confirmation and a timer that fires at the same moment cannot both win.
 """
 
 from __future__ import annotations
@@ -40,44 +40,45 @@ from .store import ROOT, Store, carried_out, clear_pending, read_pending
 __all__ = ["Refused", "carried_out", "clear_pending", "read_pending", "run", "take_back"]
 
 ACTIVATE_TIMEOUT = 120
-# For the two that decide on a change that awaits confirmation: it may still be under way.
+# Lock timeout for the confirmation and the rollback timer. The transaction that they decide on may still be running.
 LONG_WAIT = 600
 Result = dict[str, Any]
 
 
 class Interrupted(BaseException):
-    """The process was asked to end in the middle of a transaction."""
+    """The process received a termination signal during a transaction."""
 
 
 def run(
     request: Mapping[str, Any], contents: Mapping[str, wire.Content], *, check: bool, diff: bool, root: Path = ROOT
 ) -> Result:
-    """Carry out one request of the controller; the result is the module's.
+    """Execute one request from the controller and return the module result.
 
     request: {"op": "apply", "name", "manifest", "txid", "on_drift", "confirm_within", "activate"}
              {"op": "roll_back", "name", "generation" or None, ...}
-             {"op": "confirm", "name", "txid", "cause"}: make a transaction final, or say that it was taken back
-    contents: what travelled along, by hash. Raises Refused when nothing was changed or all was taken back, OSError.
+             {"op": "confirm", "name", "txid", "cause"}: commit a transaction, or report that it was rolled back
+    contents: the file contents sent with the request, by hash.
+    Raises Refused if nothing was changed or everything was rolled back, or OSError.
     """
     if os.geteuid():
-        raise Refused("a bundle is applied by root; run the task with become: true.")
+        raise Refused("applying a bundle requires root; run the task with become: true.")
     store = Store(request["name"], root)
     try:
         if request["op"] == "confirm":
             return confirm(store, request["txid"])
-        with contextlib.ExitStack() as held:
+        with contextlib.ExitStack() as stack:
             if not check:
                 store.create()
             if root.is_dir():
-                held.enter_context(bundle_store.host_lock(root, store.name))
+                stack.enter_context(bundle_store.host_lock(root, store.name))
             with _signals():
                 return _Transaction(store, request, contents, check=check, diff=diff).run()
     except Interrupted as interrupted:
-        raise Refused(f"{interrupted}; what it left is tidied up by the next run of this bundle.") from interrupted
+        raise Refused(f"{interrupted}; the next run of this bundle will clean up.") from interrupted
 
 
 class _Transaction:
-    """One apply or roll back. The host's lock is held."""
+    """One apply or rollback. The caller holds the host lock."""
 
     def __init__(
         self,
@@ -92,18 +93,18 @@ class _Transaction:
         self.txid = request.get("txid") or secrets.token_hex(6)
         self.result: Result = {}
         self.pending = store.pending()
-        self.interrupted: list[dict[str, Any]] = []  # steps of a transaction that check mode may not undo
+        self.interrupted: list[dict[str, Any]] = []  # steps of an interrupted transaction that check mode must not undo
         self._recovered: dict[str, str] = {}
-        self.on_disk: dict[str, str] = {}  # hash -> path that has it
+        self.on_disk: dict[str, str] = {}  # hash -> path of a file with that content
 
     def run(self) -> Result:
         view = self._recover()
         manifest = self._manifest()
         self._check_owners(manifest)
         current = self.store.generation(self.store.current()) or {}
-        made = self.store.standing()["made"]
+        created_directories = self.store.standing()["made"]
         refuse = self.request.get("on_drift") == "refuse"
-        plan = bundle_plan.make_plan(manifest, current, made, view, refuse_drift=refuse)
+        plan = bundle_plan.make_plan(manifest, current, created_directories, view, refuse_drift=refuse)
         self._report(plan)
         self._note_contents(plan, manifest, view)
         missing = self._missing(plan, manifest)
@@ -119,9 +120,9 @@ class _Transaction:
                 self._install_deferred()
         return {**self.result, **self._recovered}
 
-    # -- before --------------------------------------------------------------------------------------------------------
+    # -- preparation ---------------------------------------------------------------------------------------------------
     def _recover(self) -> files.Observer:
-        """End an interrupted transaction. Check mode only works out how the host would look after that."""
+        """Recover an interrupted transaction. Check mode only computes the state that recovery would produce."""
         journal = self.store.journal()
         assumed: dict[str, State] = {}
         if journal and self.check:
@@ -136,93 +137,93 @@ class _Transaction:
         return files.Observer(assumed)
 
     def _manifest(self) -> bundle_plan.Manifest:
-        """What is wanted, with accounts as numbers."""
+        """Return the desired manifest, with owners and groups resolved to numeric IDs."""
         if self.request["op"] == "roll_back":
             return self._earlier()
         manifest: bundle_plan.Manifest = dict(self.request["manifest"])
         for kind, type_ in (("files", "file"), ("directories", "dir")):
             manifest[kind] = {
-                path: {**want, "type": type_, **self._accounts(path, want)} for path, want in manifest[kind].items()
+                path: {**spec, "type": type_, **self._accounts(path, spec)} for path, spec in manifest[kind].items()
             }
         return manifest
 
-    def _accounts(self, path: str, want: Mapping[str, Any]) -> dict[str, int | None]:
-        numbers: dict[str, int | None] = {}
+    def _accounts(self, path: str, spec: Mapping[str, Any]) -> dict[str, int | None]:
+        ids: dict[str, int | None] = {}
         for key, number, look_up in (("owner", "uid", _uid), ("group", "gid", _gid)):
-            name = str(want[key])
-            found = int(name) if name.isdigit() else look_up(name)
-            if found is None and not self.check:
-                raise Refused(f"{path}: {key} {name} does not exist on the host; create it before the bundle.")
-            numbers[number] = found
-        return numbers
+            name = str(spec[key])
+            account_id = int(name) if name.isdigit() else look_up(name)
+            if account_id is None and not self.check:
+                raise Refused(f"{path}: {key} {name} does not exist on the host; create it before applying the bundle.")
+            ids[number] = account_id
+        return ids
 
     def _earlier(self) -> bundle_plan.Manifest:
-        """The manifest of the generation to go back to."""
-        current, kept = self.store.current(), self.store.numbers()
+        """Return the manifest of the generation to roll back to."""
+        current, available = self.store.current(), self.store.numbers()
         number = self.request.get("generation")
         if number is None:
-            number = max((one for one in kept if one < current), default=0)
+            number = max((candidate for candidate in available if candidate < current), default=0)
             if not number:
-                before = "; generation: 0 brings back what others had in its places" if self.store.found() else ""
-                raise Refused(f"bundle {self.store.name} has no generation before {current} to go back to{before}.")
+                hint = "; generation: 0 restores the files that the bundle replaced" if self.store.found() else ""
+                raise Refused(f"bundle {self.store.name} has no generation before {current} to roll back to{hint}.")
         record = self.store.generation(number) if number else self.store.found()
         if not record:
-            listing = ", ".join(str(one) for one in kept) or "none"
-            raise Refused(f"generation {number} of bundle {self.store.name} is not kept; there are: {listing}.")
+            listing = ", ".join(str(candidate) for candidate in available) or "none"
+            raise Refused(f"generation {number} of bundle {self.store.name} is not available; available: {listing}.")
         self.request = {**self.request, "generation": number}
         return record
 
     def _check_owners(self, manifest: bundle_plan.Manifest) -> None:
         owned = bundle_store.owned_by_others(self.store.root, self.store.name)
-        for path, want in {**manifest["files"], **manifest["directories"]}.items():
+        for path, spec in {**manifest["files"], **manifest["directories"]}.items():
             other = owned.get(path)
-            if other and not (want["type"] == "dir" and not bundle_plan.difference(want, other["state"])):
+            if other and not (spec["type"] == "dir" and not bundle_plan.difference(spec, other["state"])):
                 raise Refused(
-                    f"{path} belongs to bundle {other['bundle']} already; bundle {self.store.name} can't own it too. "
-                    "Take it out of one of the two."
+                    f"{path} already belongs to bundle {other['bundle']}; bundle {self.store.name} cannot also own it. "
+                    "Remove the path from one of the bundles."
                 )
 
     def _note_contents(self, plan: bundle_plan.Plan, manifest: bundle_plan.Manifest, view: files.Observer) -> None:
-        """Remember which files in place have which content, so that none of it has to be sent."""
+        """Index the existing files by hash, so that their content does not need to be transferred."""
         for path in [step.path for step in plan.steps] + list(manifest["files"]):
             state = view.state(path)
             if state["type"] == "file":
                 self.on_disk[state["sha256"]] = path
 
     def _missing(self, plan: bundle_plan.Plan, manifest: bundle_plan.Manifest) -> list[str]:
-        """Hashes of contents that are needed and that neither came along nor are on the host."""
-        wanted = {state["sha256"] for state in manifest["files"].values()}
+        """Return the hashes of required contents that are neither in the request nor on the host."""
+        required = {state["sha256"] for state in manifest["files"].values()}
         if self.request["op"] == "roll_back":
-            if not all(self.store.is_intact(sha256) for sha256 in wanted):
+            if not all(self.store.is_intact(sha256) for sha256 in required):
                 number = self.request["generation"]
-                raise Refused(f"generation {number} can't be brought back: contents of it are lost or damaged.")
+                raise Refused(f"generation {number} cannot be restored: some of its files are missing or corrupt.")
             return []
         if self.check:
             written = [step.after for step in plan.steps if step.action == "write"]
             if not manifest["validate"]:
                 written = [state for state in written if self.diff and bundle_diff.is_shown(state)]
-            wanted = {state["sha256"] for state in written}
-        return [sha256 for sha256 in sorted(wanted) if self._content(sha256) is None]
+            required = {state["sha256"] for state in written}
+        return [sha256 for sha256 in sorted(required) if self._content(sha256) is None]
 
     def _content(self, sha256: str) -> wire.Content | None:
-        """A content from what came along, the store, or a file that is in place already."""
-        found = self.contents.get(sha256) or self.store.content(sha256)
-        if found is None and sha256 in self.on_disk:
+        """Look up a content in the request, the store or the existing files."""
+        content = self.contents.get(sha256) or self.store.content(sha256)
+        if content is None and sha256 in self.on_disk:
             path = Path(self.on_disk[sha256])
-            found = wire.Content(sha256, path.stat().st_size, path=path)
-        return found
+            content = wire.Content(sha256, path.stat().st_size, path=path)
+        return content
 
     def _need(self, sha256: str) -> wire.Content:
         content = self._content(sha256)
         if content is None:
-            raise Refused(f"content {sha256} is not on the host any more; run again.")
+            raise Refused(f"content {sha256} is no longer on the host; run again.")
         return content
 
     def _validate(
         self, steps: list[bundle_plan.Step], paths: Sequence[str], validators: Sequence[Sequence[str]]
     ) -> None:
-        """Check mode lets a validator pass that is not installed yet: the real run installs it before."""
-        if self.check:  # without any validator, no private view is needed
+        """Run the validators. Check mode skips those that are not installed, because a real run installs them first."""
+        if self.check:  # without validators, no mount namespace is needed
             validators = [argv for argv in validators if sandbox.find_program(argv[0])]
         candidate = sandbox.Candidate(steps, paths, validators, self._need, self.interrupted)
         failures = sandbox.validate(candidate) if validators else []
@@ -238,9 +239,9 @@ class _Transaction:
         for failure in failures:
             failure["output"] = bundle_diff.mask(failure["output"], secrets_)
         texts = [f"`{' '.join(one['argv'])}` {one['why']}:\n{one['output']}".rstrip(" :\n") for one in failures]
-        raise Refused("validation failed, nothing has been changed. " + "\n".join(texts), validation=failures)
+        raise Refused("validation failed, nothing was changed. " + "\n".join(texts), validation=failures)
 
-    # -- what the result says ------------------------------------------------------------------------------------------
+    # -- result --------------------------------------------------------------------------------------------------------
     def _report(self, plan: bundle_plan.Plan) -> None:
         effects = bundle_plan.merge_effects(self.pending, plan.effects)
         self.result.update(
@@ -268,7 +269,7 @@ class _Transaction:
         self.result["generation"] = number
         if not plan.steps and number == store.current():
             if manifest != current:
-                store.write_generation(number, manifest)  # only what it says of effects or validators has changed
+                store.write_generation(number, manifest)  # only the effects or validators have changed
             return
         confirm_within = self.request.get("confirm_within") if plan.steps else None
         journal: dict[str, Any] = {
@@ -303,10 +304,10 @@ class _Transaction:
                 _abandon(store, error)
             if not isinstance(error, OSError):
                 raise
-            self.result["warnings"] = [f"the next run of this bundle has to tidy up on the host: {_explain(error)}"]
+            self.result["warnings"] = [f"the next run of this bundle must clean up on the host: {_explain(error)}"]
 
     def _install_deferred(self) -> None:
-        """Install certificates with changed names, now that the configuration that they belong to is in force."""
+        """Install certificates whose names changed, now that the matching configuration is active."""
         deferred = self.store.deferred()
         for path, entry in deferred.items():
             effects = bundle_plan.merge_effects(self.result["effects"], entry["effects"])
@@ -317,7 +318,7 @@ class _Transaction:
             self.store.write_deferred({})
 
     def _number(self, manifest: bundle_plan.Manifest, current: bundle_plan.Manifest) -> int:
-        """The current generation when it holds the same files, the one to go back to, or a new one."""
+        """Return the generation number: the rollback target, the current one if the files match, or a new one."""
         if self.request["op"] == "roll_back":
             return int(self.request["generation"])
         if current and _states(current) == _states(manifest):
@@ -325,7 +326,7 @@ class _Transaction:
         return max([0, *self.store.numbers()]) + 1
 
     def _stage(self, plan: bundle_plan.Plan, manifest: bundle_plan.Manifest, journal: dict[str, Any]) -> None:
-        """All that needs space comes here, before anything is visible."""
+        """Do everything that needs disk space before any change becomes visible."""
         store = self.store
         for sha256 in sorted({state["sha256"] for state in manifest["files"].values()}):
             bundle_store._step(f"keep {sha256[:12]}")
@@ -340,19 +341,19 @@ class _Transaction:
         _advance(store, journal, "swapping")
 
     def _keep_found(self, steps: Sequence[bundle_plan.Step]) -> None:
-        """Keep what others have in the places that the bundle takes now: generation 0, which stays for ever."""
-        ours = (self.store.generation(self.store.current()) or {}).get("files", {})
-        taken = [step for step in steps if step.before["type"] == "file" and step.path not in ours]
-        if not taken:
+        """Save the unmanaged files that the bundle replaces as generation 0, which is kept permanently."""
+        managed = (self.store.generation(self.store.current()) or {}).get("files", {})
+        replaced = [step for step in steps if step.before["type"] == "file" and step.path not in managed]
+        if not replaced:
             return
-        for step in taken:
+        for step in replaced:
             self.store.add(self._need(step.before["sha256"]))
         bundle_store.sync_directory(self.store.objects)
-        found = (self.store.found() or {}).get("files", {})
-        for step in taken:
+        originals = (self.store.found() or {}).get("files", {})
+        for step in replaced:
             accounts = {"owner": str(step.before["uid"]), "group": str(step.before["gid"])}
-            found[step.path] = {**step.after, **step.before, **accounts}
-        self.store.write_generation(0, {"files": found, "directories": {}, "validate": [], "keep": 1})
+            originals[step.path] = {**step.after, **step.before, **accounts}
+        self.store.write_generation(0, {"files": originals, "directories": {}, "validate": [], "keep": 1})
 
 
 def _advance(store: Store, journal: dict[str, Any], phase: str) -> None:
@@ -367,7 +368,7 @@ def _in_force(store: Store, journal: Mapping[str, Any]) -> bool:
 
 
 def finish(store: Store, journal: Mapping[str, Any]) -> None:
-    """Put a generation that is in place into force and tidy up. Repeating it does no harm."""
+    """Activate a generation whose files are in place, and clean up. Idempotent."""
     bundle_store._step("move current")
     store.put_in_force({key: journal[key] for key in ("generation", "txid", "made")})
     bundle_store._step("note pending effects")
@@ -380,7 +381,7 @@ def finish(store: Store, journal: Mapping[str, Any]) -> None:
 
 
 def recover(store: Store, reason: str) -> str:
-    """End an interrupted transaction: "finished" or "rolled back". The host's lock is held. Raises OSError."""
+    """Recover an interrupted transaction; return "finished" or "rolled back". Needs the host lock. Raises OSError."""
     journal = store.journal()
     if not journal:
         return ""
@@ -393,10 +394,10 @@ def recover(store: Store, reason: str) -> str:
 
 
 def roll_back(store: Store, journal: Mapping[str, Any], reason: str) -> None:
-    """Undo a transaction that is not in force, byte for byte. Repeating it does no harm. Raises OSError."""
+    """Undo an uncommitted transaction, byte for byte. Idempotent. Raises OSError."""
     if journal["phase"] != "staging":
         files.undo(journal["steps"])
-        with contextlib.suppress(Refused):  # the old files are back; a command that fails must not keep the journal
+        with contextlib.suppress(Refused):  # the old files are restored; a failed command must not leave the journal
             _activate(journal["activate"])
     files.sweep(journal["stages"], [])
     if journal["new"]:
@@ -408,7 +409,7 @@ def roll_back(store: Store, journal: Mapping[str, Any], reason: str) -> None:
 
 
 def confirm(store: Store, txid: str) -> Result:
-    """Make the transaction final if it is still there. Raises Refused when it was taken back, with `rolled_back`."""
+    """Commit the transaction if it is still pending. Raises Refused with `rolled_back` if it was rolled back."""
     with bundle_store.host_lock(store.root, store.name, wait=LONG_WAIT), _signals():
         journal = store.journal()
         if journal and journal["txid"] == txid and journal["phase"] == "confirming":
@@ -419,37 +420,40 @@ def confirm(store: Store, txid: str) -> Result:
             recover(store, "it was interrupted before it could be confirmed")
         outcome = store.outcome()
         if outcome.get("txid") != txid:
-            raise Refused("the host knows nothing of this change; nothing has been changed.", rolled_back=False)
+            raise Refused("the host has no record of this change; nothing was changed.", rolled_back=False)
         if not outcome["confirmed"]:
-            raise Refused(f"the host took the change back: {outcome['reason']}.", rolled_back=True)
+            raise Refused(f"the host rolled back the change: {outcome['reason']}.", rolled_back=True)
         result: Result = outcome["result"]
         return result
 
 
 def take_back(name: str, txid: str, root: Path = ROOT) -> None:
-    """What the timer runs: undo the transaction unless it was confirmed meanwhile."""
+    """Roll back the transaction unless it has been confirmed. This is the entry point of the rollback timer."""
     store = Store(name, root)
     with bundle_store.host_lock(root, name, wait=LONG_WAIT), _signals():
         journal = store.journal()
-        ours = journal is not None and journal["txid"] == txid
-        end = recover(store, "nobody confirmed it in time over a fresh connection") if ours else "settled already"
-        print(f"bundle {name}: change {txid}: {end}", flush=True)
+        is_pending = journal is not None and journal["txid"] == txid
+        outcome = (
+            recover(store, "nobody confirmed it in time over a fresh connection") if is_pending else "already resolved"
+        )
+        print(f"bundle {name}: change {txid}: {outcome}", flush=True)
 
 
 def _abandon(store: Store, error: BaseException) -> None:
-    """Undo after a failure and say so. Always raises."""
-    why = _explain(error)
+    """Roll back after a failure and report the outcome. Always raises."""
+    reason = _explain(error)
     journal = store.journal()
     if isinstance(error, wire.Damaged):
         store.forget(error.sha256)
     try:
         if journal:
-            roll_back(store, journal, why)
-    except OSError as worse:
+            roll_back(store, journal, reason)
+    except OSError as rollback_error:
         raise Refused(
-            f"{why}. The previous generation could not be brought back yet ({_explain(worse)}); the next run will."
+            f"{reason}. The previous generation could not be restored yet ({_explain(rollback_error)}); "
+            "the next run will restore it."
         ) from error
-    raise Refused(f"{why}. The previous generation is in place, byte for byte.") from error
+    raise Refused(f"{reason}. The previous generation is in place, byte for byte.") from error
 
 
 def _explain(error: BaseException) -> str:
@@ -459,11 +463,11 @@ def _explain(error: BaseException) -> str:
 
 
 def _activate(commands: Sequence[Sequence[str]]) -> None:
-    """Raises Refused when a command fails."""
+    """Run the activation commands. Raises Refused if one fails."""
     for argv in commands:
         bundle_store._step(f"activate {' '.join(argv)}")
         try:
-            done = subprocess.run(
+            result = subprocess.run(
                 list(argv),
                 stdin=subprocess.DEVNULL,
                 stdout=subprocess.PIPE,
@@ -475,31 +479,31 @@ def _activate(commands: Sequence[Sequence[str]]) -> None:
             )
         except (OSError, subprocess.TimeoutExpired) as error:
             raise Refused(f"`{' '.join(argv)}`: {error}") from error
-        if done.returncode:
-            output = done.stdout.decode(errors="replace").strip()[-2000:]
-            raise Refused(f"`{' '.join(argv)}` exited with {done.returncode}: {output}")
+        if result.returncode:
+            output = result.stdout.decode(errors="replace").strip()[-2000:]
+            raise Refused(f"`{' '.join(argv)}` exited with {result.returncode}: {output}")
 
 
 @contextlib.contextmanager
 def _signals() -> Iterator[None]:
-    """A polite end is an error like any other and undoes the transaction; a lost connection does not stop it."""
+    """Turn SIGTERM and SIGINT into errors that roll back the transaction. Ignore SIGHUP from a lost connection."""
 
     def interrupt(number: int, _frame: object) -> None:
         raise Interrupted(f"interrupted by {signal.Signals(number).name}")
 
-    new: dict[signal.Signals, Any] = {
+    handlers: dict[signal.Signals, Any] = {
         signal.SIGTERM: interrupt, signal.SIGINT: interrupt, signal.SIGHUP: signal.SIG_IGN
     }  # fmt: skip
-    before = {number: signal.signal(number, handler) for number, handler in new.items()}
+    previous = {number: signal.signal(number, handler) for number, handler in handlers.items()}
     try:
         yield
     finally:
-        for number, handler in before.items():
+        for number, handler in previous.items():
             signal.signal(number, handler)
 
 
 def _states(manifest: bundle_plan.Manifest) -> dict[str, Any]:
-    """The part of a manifest that makes a generation a different one."""
+    """Return the parts of a manifest that distinguish one generation from another."""
     keys = ("type", "sha256", "mode", "uid", "gid")
     return {
         path: [state.get(key) for key in keys]

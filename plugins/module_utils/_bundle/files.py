@@ -2,12 +2,12 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""The steps of a transaction on the files themselves: look, stage, swap, undo.
+"""The file operations of a transaction: inspect, stage, swap and undo.
 
-New contents are staged in a hidden directory (0700) inside the directory they go to, or inside its nearest ancestor
-that exists: on the same file system, so that a full disk or a read-only mount shows before anything is visible, and
-the swap is a rename. What a rename replaces stays in the same hidden directory as a hard link until the transaction is
-over. So undoing needs neither space nor copies, and gives back the very same file: bytes, times, attributes, links.
+New contents are staged in a hidden directory (0700) inside the target directory, or inside its nearest existing
+ancestor. Staging on the same file system detects a full disk or a read-only mount before any change is visible, and
+makes the swap a rename. Each replaced file stays in the hidden directory as a hard link until the transaction ends.
+Undoing therefore needs no disk space or copying, and restores the original inode: bytes, times, attributes and links.
 """
 
 from __future__ import annotations
@@ -29,7 +29,7 @@ SELINUX = "security.selinux"
 
 
 class Observer:
-    """States of paths, each looked at once. `assumed` holds what check mode takes for granted instead of looking."""
+    """A cache of path states. `assumed` holds the states that check mode uses instead of reading the disk."""
 
     def __init__(self, assumed: Mapping[str, State]):
         self._seen: dict[str, State] = dict(assumed)
@@ -44,25 +44,25 @@ class Observer:
 
 
 def observe(path: str) -> State:
-    """The state of a path; a symlink is not followed unless the path ends in a slash. Raises OSError."""
+    """Return the state of a path. A symlink is followed only if the path ends in a slash. Raises OSError."""
     try:
-        found = Path(path).stat() if path.endswith("/") else Path(path).lstat()
+        info = Path(path).stat() if path.endswith("/") else Path(path).lstat()
     except (FileNotFoundError, NotADirectoryError):
         return {"type": "absent"}
-    owner = {"uid": found.st_uid, "gid": found.st_gid}
-    if stat.S_ISLNK(found.st_mode):
+    owner = {"uid": info.st_uid, "gid": info.st_gid}
+    if stat.S_ISLNK(info.st_mode):
         return {"type": "link", "target": str(Path(path).readlink()), **owner}
-    owner["mode"] = stat.S_IMODE(found.st_mode)
-    if stat.S_ISDIR(found.st_mode):
+    owner["mode"] = stat.S_IMODE(info.st_mode)
+    if stat.S_ISDIR(info.st_mode):
         return {"type": "dir", **owner}
-    if stat.S_ISREG(found.st_mode):
+    if stat.S_ISREG(info.st_mode):
         digest, size = wire.hash_file(Path(path))
         return {"type": "file", "sha256": digest, "size": size, **owner}
     return {"type": "other", **owner}
 
 
 def stage_directory(path: str, txid: str) -> Path:
-    """Where a path is staged: in the nearest directory above it that exists."""
+    """Return the staging directory for a path, inside its nearest existing ancestor."""
     parent = Path(path).parent
     while not parent.is_dir():
         parent = parent.parent
@@ -70,17 +70,17 @@ def stage_directory(path: str, txid: str) -> Path:
 
 
 def locate(steps: list[Step], txid: str) -> list[str]:
-    """The staging directories that the steps need, each once."""
+    """Return the unique staging directories that the steps need."""
     return sorted({str(stage_directory(step.path, txid)) for step in steps if step.action in ("write", "remove")})
 
 
 def stage(
     steps: list[Step], txid: str, content_of: Callable[[str], wire.Content], *, keep_old: bool = True
 ) -> list[dict[str, Any]]:
-    """Prepare all steps beside their targets; nothing is visible yet.
+    """Stage all steps next to their targets, without any visible change.
 
-    content_of(sha256) gives the bytes. Returns the steps as the journal keeps them, with `new` and `old` (paths in the
-    staging directory) and `inode` of the new file. Raises OSError with the target's name, Damaged.
+    content_of(sha256) returns the content. Returns the steps as journal entries, with `new` and `old` (paths in the
+    staging directory) and the `inode` of the new file. Raises OSError with the target path, or Damaged.
     """
     entries = []
     for number, step in enumerate(steps):
@@ -91,12 +91,12 @@ def stage(
         if step.action not in ("write", "remove"):
             continue
         store._step(f"stage {step.path}")
-        place = stage_directory(step.path, txid)
+        staging = stage_directory(step.path, txid)
         with store.naming(step.path):
-            place.mkdir(mode=0o700, exist_ok=True)
-            entry["old"] = str(place / f"old-{number}")
+            staging.mkdir(mode=0o700, exist_ok=True)
+            entry["old"] = str(staging / f"old-{number}")
             if step.action == "write":
-                entry["new"] = str(place / f"new-{number}")
+                entry["new"] = str(staging / f"new-{number}")
                 entry["inode"] = _write_new(entry, content_of(step.after["sha256"]))
                 if keep_old and step.before["type"] != "absent":
                     _keep(step.path, entry["old"])
@@ -114,7 +114,7 @@ def _write_new(entry: Mapping[str, Any], content: wire.Content) -> int:
         stream.flush()
         _set_attributes(descriptor, after)
         if entry["before"]["type"] == "file":
-            with contextlib.suppress(OSError):  # no SELinux, or a file system without it
+            with contextlib.suppress(OSError):  # SELinux is absent, or the file system does not support it
                 os.setxattr(descriptor, SELINUX, os.getxattr(entry["path"], SELINUX, follow_symlinks=False))
         os.fsync(descriptor)
         return os.fstat(descriptor).st_ino
@@ -126,16 +126,16 @@ def _keep(path: str, old: str) -> None:
     except OSError as error:
         if error.errno not in (errno.EPERM, errno.EOPNOTSUPP, errno.EMLINK):
             raise
-        shutil.copy2(path, old, follow_symlinks=False)  # a file system without hard links, as vfat
-        found = os.lstat(path)
-        os.chown(old, found.st_uid, found.st_gid, follow_symlinks=False)
+        shutil.copy2(path, old, follow_symlinks=False)  # a file system without hard links, such as vfat
+        info = os.lstat(path)
+        os.chown(old, info.st_uid, info.st_gid, follow_symlinks=False)
 
 
 def _set_attributes(descriptor: int, state: State) -> None:
-    """Owner, group and mode of an open file. An account that does not exist yet is left out: check mode only."""
-    found = os.fstat(descriptor)
-    # never more open than both, not even between the two calls; chown comes before chmod, since it clears setuid
-    os.fchmod(descriptor, stat.S_IMODE(found.st_mode) & state["mode"])
+    """Set the owner, group and mode of an open file. A nonexistent account (check mode only) is skipped."""
+    info = os.fstat(descriptor)
+    # Never grant more than both the old and the new mode, even briefly. chown clears setuid, so it precedes chmod.
+    os.fchmod(descriptor, stat.S_IMODE(info.st_mode) & state["mode"])
     os.fchown(descriptor, _or_same(state["uid"]), _or_same(state["gid"]))
     os.fchmod(descriptor, state["mode"])
 
@@ -155,13 +155,13 @@ def _change_attributes(path: str, state: State) -> None:
 
 
 def swap(entries: list[dict[str, Any]]) -> None:
-    """Make all staged steps visible, in order. Raises OSError with the target's name."""
+    """Apply all staged steps in order. Raises OSError with the target path."""
     for entry in entries:
         path, action = entry["path"], entry["action"]
         store._step(f"{action} {path}")
         with store.naming(path):
             if action == "mkdir":
-                Path(path).mkdir(mode=0o700, exist_ok=True)  # hosts that share a file system make it at the same time
+                Path(path).mkdir(mode=0o700, exist_ok=True)  # hosts that share a file system may create it concurrently
                 _change_attributes(path, entry["after"])
             elif action == "attributes":
                 _change_attributes(path, entry["after"])
@@ -173,7 +173,7 @@ def swap(entries: list[dict[str, Any]]) -> None:
 
 
 def undo(entries: list[dict[str, Any]]) -> None:
-    """Bring back what was there, last step first. Does no harm when a step was never done or is already undone."""
+    """Undo the steps in reverse order. Safe for steps that were never applied or are already undone."""
     for entry in reversed(entries):
         store._step(f"undo {entry['action']} {entry['path']}")
         _undo_one(entry)
@@ -187,14 +187,14 @@ def _undo_one(entry: Mapping[str, Any]) -> None:
             try:
                 Path(path).rmdir()
             except OSError as error:
-                if error.errno != errno.ENOTEMPTY:  # someone has put something of his own there
+                if error.errno != errno.ENOTEMPTY:  # keep the directory if it contains unmanaged files
                     raise
     elif action == "attributes":
         with contextlib.suppress(FileNotFoundError):
             _change_attributes(path, before)
     elif os.path.lexists(entry["old"]):
         if os.path.lexists(path) and os.path.samestat(os.lstat(path), os.lstat(entry["old"])):
-            Path(entry["old"]).unlink()  # never swapped; rename would do nothing with two names of one file
+            Path(entry["old"]).unlink()  # never swapped; rename is a no-op for two links to the same file
         else:
             Path(entry["old"]).replace(path)
     elif action == "write" and before["type"] == "absent":
@@ -204,17 +204,17 @@ def _undo_one(entry: Mapping[str, Any]) -> None:
 
 
 def sweep(stages: list[str], emptied: list[str]) -> None:
-    """Remove the staging directories, then directories of ours that have become empty."""
+    """Remove the staging directories, then the bundle's own directories that are now empty."""
     for directory in stages:
         store._step(f"sweep {directory}")
         shutil.rmtree(directory, ignore_errors=True)
     for directory in emptied:
         store._step(f"rmdir {directory}")
-        with contextlib.suppress(OSError):  # gone already, or not empty any more
+        with contextlib.suppress(OSError):  # already removed, or no longer empty
             Path(directory).rmdir()
 
 
 def _sync_parents(entries: list[dict[str, Any]]) -> None:
     for parent in sorted({str(Path(entry["path"]).parent) for entry in entries}):
-        with contextlib.suppress(FileNotFoundError):  # a directory that undo has removed
+        with contextlib.suppress(FileNotFoundError):  # undo may have removed the directory
             store.sync_directory(Path(parent))

@@ -2,12 +2,12 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Validators judge the whole staged set at its final paths, while the host still has the old one.
+"""Validation of all staged files at their final paths, while the host still sees the old files.
 
-A child process gets a mount namespace of its own and covers every directory that the bundle writes to with an overlay
-whose changes live in memory. There it carries out the same steps as the real run, then runs the validators. Nothing
-of it is seen outside, and all of it is gone when the child ends. Where an overlay can't be mounted, the directory is
-copied to memory and bound over the original.
+A child process enters a private mount namespace and covers every directory that the bundle writes to with an in-memory
+overlay. It applies the same steps as the real run and then runs the validators. No change is visible outside the
+namespace, and everything is discarded when the child exits. If an overlay cannot be mounted, the directory is copied to
+memory and bind-mounted over the original.
 """
 
 from __future__ import annotations
@@ -35,23 +35,23 @@ PR_SET_PDEATHSIG = 1
 PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"
 TIMEOUT = 120
 NOT_INSTALLED = "is not installed"
-#: The exit status of a shell, or of env, that cannot find the program.
+#: The exit status of a shell or env when the command is not found.
 NOT_FOUND = 127
 COPY_LIMIT = 256 * 1024 * 1024
 
 
 def find_program(name: str) -> str | None:
-    """Where a program is, None when it is not installed."""
+    """Return the path of an executable, or None if it is not installed."""
     return shutil.which(name, path=PATH)
 
 
 @dataclass(frozen=True)
 class Candidate:
-    """A staged set that is to be judged.
+    """A set of staged files to validate.
 
-    paths: all files of the bundle, those included that stay as they are: what a validator writes beside them is thrown
-    away, too. content_of(sha256) gives the bytes. interrupted: journal entries of a transaction that check mode found
-    and may not undo on the host; they are undone in the view before the steps are taken.
+    paths: all files of the bundle, including unchanged ones, so that anything a validator writes next to them is also
+    discarded. content_of(sha256) returns the content. interrupted: the journal entries of an interrupted transaction
+    that check mode must not undo on the host. They are undone inside the namespace before the steps are applied.
     """
 
     steps: list[Step]
@@ -62,9 +62,9 @@ class Candidate:
 
 
 def validate(candidate: Candidate) -> list[dict[str, Any]]:
-    """Run every validator on the candidate: [{"argv", "why", "output"}] of those that failed.
+    """Run every validator on the candidate, and return [{"argv", "why", "output"}] for those that failed.
 
-    Raises Refused when the private view can't be made.
+    Raises Refused if the private mount namespace cannot be set up.
     """
     scratch = tempfile.mkdtemp(prefix="holdfast-bundle-")
     reader, writer = os.pipe()
@@ -74,21 +74,21 @@ def validate(candidate: Candidate) -> list[dict[str, Any]]:
             _child(writer, scratch, candidate)
         os.close(writer)
         with os.fdopen(reader, "rb") as stream:
-            answer = stream.read()
+            output = stream.read()
         _, status = os.waitpid(child, 0)
     finally:
         Path(scratch).rmdir()
-    if not answer:
-        raise Refused(f"the validation was ended from outside (status {status}); nothing has been changed.")
-    report = json.loads(answer)
+    if not output:
+        raise Refused(f"the validation process was killed (status {status}); nothing was changed.")
+    report = json.loads(output)
     if report["error"]:
-        raise Refused(f"can't validate: {report['error']}. Nothing has been changed.")
+        raise Refused(f"cannot validate: {report['error']}. Nothing was changed.")
     failed: list[dict[str, Any]] = report["failed"]
     return failed
 
 
 def _child(writer: int, scratch: str, candidate: Candidate) -> None:
-    """The child's whole life; it never returns."""
+    """Run the child process. Never returns."""
     report: dict[str, Any] = {"error": "", "failed": []}
     try:
         libc = ctypes.CDLL(None, use_errno=True)
@@ -97,12 +97,12 @@ def _child(writer: int, scratch: str, candidate: Candidate) -> None:
         changing = [entry["path"] for entry in candidate.interrupted] + [step.path for step in candidate.steps]
         enter_private_view(libc, [*changing, *candidate.paths], scratch)
         files.undo(candidate.interrupted)
-        # the link that keeps the old file is of no use here, and would copy it into memory
+        # A hard link to the old file is not needed here, and would copy the file into memory.
         entries = files.stage(candidate.steps, "view", candidate.content_of, keep_old=False)
         files.swap(entries)
         files.sweep(files.locate(candidate.steps, "view"), [])
         report["failed"] = [failure for argv in candidate.validators for failure in _run(argv)]
-    except BaseException as error:  # noqa: BLE001 - whatever it is, the parent has to hear of it
+    except BaseException as error:  # noqa: BLE001 - every error must be reported to the parent
         report["error"] = f"{type(error).__name__}: {error}"
     finally:
         text = json.dumps(report).encode()
@@ -112,7 +112,7 @@ def _child(writer: int, scratch: str, candidate: Candidate) -> None:
 
 
 def _close_all_but(writer: int) -> None:
-    """The child must keep neither the lock nor the connection when its parent is killed."""
+    """Close inherited descriptors, so that the child holds neither the lock nor the connection if its parent dies."""
     null = os.open(os.devnull, os.O_RDWR)
     for standard in (0, 1, 2):
         os.dup2(null, standard)
@@ -127,7 +127,7 @@ def _close_all_but(writer: int) -> None:
 def _run(argv: Sequence[str]) -> list[dict[str, Any]]:
     environment = {"PATH": PATH, "LC_ALL": "C.UTF-8", "HOME": "/root"}
     try:
-        done = subprocess.run(
+        result = subprocess.run(
             list(argv),
             stdin=subprocess.DEVNULL,
             stdout=subprocess.PIPE,
@@ -139,17 +139,17 @@ def _run(argv: Sequence[str]) -> list[dict[str, Any]]:
         )
     except FileNotFoundError:
         return [{"argv": list(argv), "why": NOT_INSTALLED, "output": ""}]
-    except subprocess.TimeoutExpired as late:
-        output = (late.output or b"").decode(errors="replace")
-        return [{"argv": list(argv), "why": f"did not end within {TIMEOUT} s", "output": output}]
-    if done.returncode:
-        output = done.stdout.decode(errors="replace")[-4000:]
-        why = NOT_INSTALLED if done.returncode == NOT_FOUND else f"exited with {done.returncode}"
-        return [{"argv": list(argv), "why": why, "output": output}]
+    except subprocess.TimeoutExpired as timeout_error:
+        output = (timeout_error.output or b"").decode(errors="replace")
+        return [{"argv": list(argv), "why": f"timed out after {TIMEOUT} s", "output": output}]
+    if result.returncode:
+        output = result.stdout.decode(errors="replace")[-4000:]
+        reason = NOT_INSTALLED if result.returncode == NOT_FOUND else f"exited with {result.returncode}"
+        return [{"argv": list(argv), "why": reason, "output": output}]
     return []
 
 
-# -- the private view --------------------------------------------------------------------------------------------------
+# -- private mount namespace -------------------------------------------------------------------------------------------
 def enter_private_view(libc: ctypes.CDLL, paths: Sequence[str], scratch: str) -> None:
     """Move this process into a mount namespace where writes to the directories stay in memory. Raises OSError."""
     if libc.unshare(CLONE_NEWNS):
@@ -165,7 +165,7 @@ def enter_private_view(libc: ctypes.CDLL, paths: Sequence[str], scratch: str) ->
 
 
 def nearest_directory(path: str) -> Path:
-    """The nearest directory above a path that exists, symlinks resolved."""
+    """Return the nearest existing ancestor of a path, with symlinks resolved."""
     parent = Path(path).parent
     while not parent.is_dir():
         parent = parent.parent
@@ -173,81 +173,81 @@ def nearest_directory(path: str) -> Path:
 
 
 def covered_roots(directories: Iterable[Path]) -> list[str]:
-    """The directories that have to be covered: all but those that are covered along with others, and the root."""
+    """Return the directories that need their own overlay: all except the root and those inside another overlay."""
     roots = sorted(set(directories) - {Path("/")})
     return [str(root) for root in roots if not any(_inside(root, other) for other in roots)]
 
 
 def _rebuild_root(libc: ctypes.CDLL, new: Path) -> None:
-    """Make a new root directory in memory in which everything is as it was, and move there.
+    """Build an in-memory root directory that mirrors the real one, and chroot into it.
 
-    Only for a bundle that writes into the root directory itself: that one can't be covered in place.
+    This is needed only if a bundle writes directly to the root directory, which cannot be overlaid in place.
     """
     new.mkdir()
     new.chmod(0o755)
     for entry in Path("/").iterdir():
-        place = new / entry.name
+        target = new / entry.name
         if entry.is_symlink():
-            place.symlink_to(entry.readlink())
+            target.symlink_to(entry.readlink())
             continue
-        place.mkdir() if entry.is_dir() else place.touch()
-        _bind(libc, str(entry), str(place), MS_REC)
+        target.mkdir() if entry.is_dir() else target.touch()
+        _bind(libc, str(entry), str(target), MS_REC)
     os.chroot(new)
     os.chdir("/")
 
 
 def _inside(path: Path, other: Path) -> bool:
-    """Whether a directory is covered along with another one: beneath it, and on the same mounted file system."""
+    """Return whether another directory's overlay covers a directory: it is below it and on the same file system."""
     return other in path.parents and path.stat().st_dev == other.stat().st_dev
 
 
 def submounts(root: str, mountinfo: str) -> list[str]:
-    """Mount points beneath a directory, outermost only, from the text of /proc/self/mountinfo (proc(5))."""
+    """Return the outermost mount points below a directory, given the text of /proc/self/mountinfo (proc(5))."""
     points = {line.split(" ")[4].encode().decode("unicode_escape") for line in mountinfo.splitlines()}
     inside = sorted(point for point in points if point.startswith(root.rstrip("/") + "/"))
     return [point for point in inside if not any(point.startswith(other + "/") for other in inside)]
 
 
 def _cover(libc: ctypes.CDLL, root: str, work: Path) -> None:
-    """Cover one directory; what is mounted inside it stays visible."""
+    """Mount an overlay on a directory, keeping the mounts inside it visible."""
     lower, upper, spare = (work / name for name in ("lower", "upper", "spare"))
     for directory in (lower, upper, spare):
         directory.mkdir(parents=True)
     _bind(libc, root, str(lower))
     inner = submounts(root, Path("/proc/self/mountinfo").read_text())
-    kept = [os.open(point, os.O_PATH) for point in inner]
-    found = Path(root).stat()
-    os.chown(upper, found.st_uid, found.st_gid)
-    upper.chmod(found.st_mode & 0o7777)
+    descriptors = [os.open(point, os.O_PATH) for point in inner]
+    info = Path(root).stat()
+    os.chown(upper, info.st_uid, info.st_gid)
+    upper.chmod(info.st_mode & 0o7777)
     try:
         _mount(libc, "overlay", root, f"lowerdir={lower},upperdir={upper},workdir={spare}")
     except OSError:
         _copy(lower, upper)
         _bind(libc, str(upper), root)
-    for point, descriptor in zip(inner, kept):  # noqa: B905 - strict= is younger than the oldest Python of hosts
+    for point, descriptor in zip(inner, descriptors):  # noqa: B905 - the oldest supported host Python lacks strict=
         _bind(libc, f"/proc/self/fd/{descriptor}", point, MS_REC)
         os.close(descriptor)
 
 
 def _copy(lower: Path, upper: Path) -> None:
-    """A directory with owners and modes into memory. Raises OSError when it is too large for that."""
+    """Copy a directory to memory, preserving owners and modes. Raises OSError if it is too large."""
     size = sum(entry.stat().st_size for entry in lower.rglob("*") if entry.is_file() and not entry.is_symlink())
     if size > COPY_LIMIT:
-        raise OSError(f"no overlay can be mounted, and {size >> 20} MiB are too much to copy into memory")
+        raise OSError(f"cannot mount an overlay, and the directory is too large to copy into memory ({size >> 20} MiB)")
 
     def copy_owned(source: str, target: str, *, follow_symlinks: bool = True) -> str:
         shutil.copy2(source, target, follow_symlinks=follow_symlinks)
-        found = os.lstat(source)
-        os.chown(target, found.st_uid, found.st_gid, follow_symlinks=False)
+        info = os.lstat(source)
+        os.chown(target, info.st_uid, info.st_gid, follow_symlinks=False)
         if not Path(target).is_symlink():
-            Path(target).chmod(found.st_mode & 0o7777)
+            Path(target).chmod(info.st_mode & 0o7777)
         return target
 
     ignored = shutil.ignore_patterns("*.sock")
     shutil.copytree(lower, upper, symlinks=True, copy_function=copy_owned, dirs_exist_ok=True, ignore=ignored)
     for directory in [path for path in lower.rglob("*") if path.is_dir() and not path.is_symlink()]:
-        found = directory.stat()
-        os.chown(upper / directory.relative_to(lower), found.st_uid, found.st_gid)
+        info = directory.stat()
+        os.chown(upper / directory.relative_to(lower), info.st_uid, info.st_gid)
 
 
 def _bind(libc: ctypes.CDLL, source: str, target: str, flags: int = 0) -> None:

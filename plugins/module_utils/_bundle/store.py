@@ -2,19 +2,19 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""What the host remembers of its bundles.
+"""The bundle state stored on a host.
 
     /var/lib/holdfast/bundles/          0700 root
-        lock                            one for all bundles of the host, so that no two can claim one path at once
-        <name>/objects/<sha256>         contents, each once
-        <name>/generations/<n>.json     what generation n consists of; 0 is what lay in the bundle's places before it
-        <name>/current                  which generation is in force, by which transaction, and the directories it made
-        <name>/journal.json             there while a transaction is under way (see `engine`)
-        <name>/pending.json             {unit: reload|restart} that was caused and not carried out yet
-        <name>/deferred.json            {path: {content, effects}}: certificates that are installed with the next apply
-        <name>/outcome.json             how the last transaction that had to be confirmed ended
+        lock                            shared by all bundles, so that two cannot claim the same path concurrently
+        <name>/objects/<sha256>         deduplicated file contents
+        <name>/generations/<n>.json     the manifest of generation n; 0 holds the original files that were replaced
+        <name>/current                  the active generation, its transaction ID, and the directories it created
+        <name>/journal.json             exists while a transaction is in progress (see `engine`)
+        <name>/pending.json             {unit: reload|restart} that is required and has not been performed yet
+        <name>/deferred.json            {path: {content, effects}}: certificates to install at the next apply
+        <name>/outcome.json             the outcome of the last transaction that required confirmation
 
-Every file is replaced by a rename of a synced sibling: a reader sees the old one or the new one.
+Every file is replaced by renaming a synced temporary file, so a reader sees either the old or the new version.
 """
 
 from __future__ import annotations
@@ -37,7 +37,7 @@ LOCK_WAIT = 10.0
 
 
 def _step(name: str) -> None:
-    """Announce a step of a transaction. Does nothing; tests put in its place what kills the process there."""
+    """Mark a transaction step. This is a no-op that tests replace to kill the process at that step."""
 
 
 def sync_directory(path: Path) -> None:
@@ -51,7 +51,7 @@ def sync_directory(path: Path) -> None:
 
 @contextlib.contextmanager
 def naming(path: Path | str) -> Iterator[None]:
-    """Errors of what is done within it name the path: those of writing, as on a full disk, name none."""
+    """Add the path to any OSError raised in this context. Write errors, such as a full disk, do not include one."""
     try:
         yield
     except OSError as error:
@@ -59,7 +59,7 @@ def naming(path: Path | str) -> Iterator[None]:
 
 
 def write_durably(path: Path, text: str, mode: int = 0o600) -> None:
-    """Replace a file of root's so that it survives a power cut, whole. Raises OSError."""
+    """Replace a root-owned file atomically, so that it survives a power failure. Raises OSError."""
     new = path.with_name(f".{path.name}.new")
     descriptor = os.open(new, os.O_WRONLY | os.O_CREAT | os.O_TRUNC | os.O_CLOEXEC, 0o600)
     with naming(path), os.fdopen(descriptor, "w", encoding="utf-8") as stream:
@@ -72,7 +72,7 @@ def write_durably(path: Path, text: str, mode: int = 0o600) -> None:
 
 
 def read_json(path: Path) -> Any:
-    """A JSON file, or None when it is not there. Raises OSError, ValueError."""
+    """Return the parsed JSON file, or None if it does not exist. Raises OSError, ValueError."""
     try:
         return json.loads(path.read_text(encoding="utf-8"))
     except FileNotFoundError:
@@ -81,21 +81,21 @@ def read_json(path: Path) -> Any:
 
 @contextlib.contextmanager
 def host_lock(root: Path, owner: str, wait: float | None = None) -> Iterator[None]:
-    """Hold the lock of all bundles; `wait` is in seconds (LOCK_WAIT). Raises Refused when someone else keeps it."""
+    """Hold the host-wide bundle lock. Raises Refused if it is not acquired within `wait` seconds (LOCK_WAIT)."""
     wait = LOCK_WAIT if wait is None else wait
     descriptor = os.open(root / "lock", os.O_RDWR | os.O_CREAT | os.O_CLOEXEC, 0o600)
     try:
-        give_up = time.monotonic() + wait
+        deadline = time.monotonic() + wait
         while True:
             try:
                 fcntl.flock(descriptor, fcntl.LOCK_EX | fcntl.LOCK_NB)
                 break
             except BlockingIOError:
-                if time.monotonic() >= give_up:
+                if time.monotonic() >= deadline:
                     holder = os.pread(descriptor, 200, 0).decode(errors="replace").strip() or "another run"
                     raise Refused(
                         f"{holder} is applying a bundle on this host and did not finish within {wait:.0f} s; "
-                        "wait for it, then run again."
+                        "wait for it to finish, then run again."
                     ) from None
                 time.sleep(0.05)
         os.ftruncate(descriptor, 0)
@@ -106,7 +106,7 @@ def host_lock(root: Path, owner: str, wait: float | None = None) -> Iterator[Non
 
 
 class Store:
-    """The state of one bundle. `create` is not called in check mode: a reader of what is not there gets nothing."""
+    """The state of one bundle. Check mode does not call `create`, so reads of missing state return empty results."""
 
     def __init__(self, name: str, root: Path = ROOT):
         self.name = name
@@ -117,7 +117,7 @@ class Store:
         self.watch = self.directory / "watch"
 
     def create(self) -> None:
-        """Make the directories, readable for root only. Raises OSError."""
+        """Create the directories, readable only by root. Raises OSError."""
         if not self.root.exists():
             self.root.parent.mkdir(mode=0o755, parents=True, exist_ok=True)
             self.root.mkdir(mode=0o700, exist_ok=True)
@@ -125,48 +125,54 @@ class Store:
             directory.mkdir(mode=0o700, exist_ok=True)
 
     def rests_on(self) -> list[str]:
-        """The paths that the answer "nothing to do" rests on, once the bundle is in force; a slash at the end says that
-        what lies in a directory counts. See `_host/settled`."""
-        standing = self.standing()
-        record = self.generation(standing["generation"]) or {"files": {}, "directories": {}}
-        ours = [*record["files"], *record["directories"]]
-        # Directories that are not needed any more go once they are empty.
-        idle = [path for path in standing["made"] if not any(f"{one}/".startswith(f"{path}/") for one in ours)]
+        """Return the paths that a cached "unchanged" result for the active bundle depends on.
+
+        A trailing slash means that the directory's entries also count. See `_host/result_cache`.
+        """
+        current_state = self.standing()
+        record = self.generation(current_state["generation"]) or {"files": {}, "directories": {}}
+        managed = [*record["files"], *record["directories"]]
+        # Directories that are no longer needed are removed once they are empty.
+        unused = [
+            path
+            for path in current_state["made"]
+            if not any(f"{managed_path}/".startswith(f"{path}/") for managed_path in managed)
+        ]
         state = [
             "current",
             "journal.json",
             "pending.json",
             "deferred.json",
-            f"generations/{standing['generation']}.json",
+            f"generations/{current_state['generation']}.json",
         ]
-        return [*ours, *(f"{path}/" for path in idle), *(str(self.directory / name) for name in state)]
+        return [*managed, *(f"{path}/" for path in unused), *(str(self.directory / name) for name in state)]
 
     # -- generations -------------------------------------------------------------------------------------------------
     def standing(self) -> dict[str, Any]:
-        """{"generation": number, "txid": of the transaction that put it in force, "made": directories it owns}."""
+        """Return {"generation": number, "txid": the transaction that activated it, "made": the directories it owns}."""
         return read_json(self.directory / "current") or {"generation": 0, "txid": "", "made": []}
 
     def current(self) -> int:
-        """The number of the generation in force; 0 when there is none."""
+        """Return the number of the active generation, or 0 if there is none."""
         return int(self.standing()["generation"])
 
-    def put_in_force(self, standing: dict[str, Any]) -> None:
-        write_durably(self.directory / "current", json.dumps(standing))
+    def put_in_force(self, current_state: dict[str, Any]) -> None:
+        write_durably(self.directory / "current", json.dumps(current_state))
 
     def numbers(self) -> list[int]:
-        """Generations of the bundle itself that are kept, oldest first."""
+        """Return the numbers of the retained generations, oldest first, excluding 0."""
         try:
             return sorted(int(path.stem) for path in self.generations.glob("[1-9]*.json"))
         except FileNotFoundError:
             return []
 
     def generation(self, number: int) -> dict[str, Any] | None:
-        """The record of a generation, None for 0 or one that is not kept."""
+        """Return the record of a generation, or None for 0 or a generation that is not retained."""
         record: dict[str, Any] | None = read_json(self.generations / f"{number}.json") if number else None
         return record
 
     def found(self) -> dict[str, Any] | None:
-        """The record of generation 0: files of others whose places the bundle took. None when it took none."""
+        """Return the record of generation 0, the original files that the bundle replaced, or None if there are none."""
         record: dict[str, Any] | None = read_json(self.generations / "0.json")
         return record
 
@@ -207,7 +213,7 @@ class Store:
         return read_json(self.directory / "outcome.json") or {}
 
     def write_outcome(self, **outcome: Any) -> None:
-        """Keep how a transaction ended: txid, confirmed, and reason or result."""
+        """Record the outcome of a transaction: txid, confirmed, and either reason or result."""
         write_durably(self.directory / "outcome.json", json.dumps(outcome))
 
     # -- objects -----------------------------------------------------------------------------------------------------
@@ -218,7 +224,7 @@ class Store:
         return self.has(sha256) and wire.hash_file(self.objects / sha256)[0] == sha256
 
     def forget(self, sha256: str) -> None:
-        """Drop a damaged content: the next run sends it anew."""
+        """Delete a corrupt object, so that the next run transfers it again."""
         (self.objects / sha256).unlink(missing_ok=True)
 
     def content(self, sha256: str) -> wire.Content | None:
@@ -229,7 +235,7 @@ class Store:
             return None
 
     def add(self, content: wire.Content) -> None:
-        """Keep a content durably. Raises OSError, Damaged."""
+        """Store a content durably. Raises OSError, Damaged."""
         if self.has(content.sha256):
             return
         new = self.objects / f".{content.sha256}"
@@ -244,7 +250,7 @@ class Store:
             new.unlink(missing_ok=True)
 
     def collect_garbage(self, keep: int) -> None:
-        """Forget all but the newest `keep` generations, the current one and 0, then contents that none of them has."""
+        """Delete all generations except the newest `keep`, the current one and 0, then delete unreferenced objects."""
         current = self.current()
         for number in self.numbers()[:-keep]:
             if number != current:
@@ -257,7 +263,7 @@ class Store:
 
 
 def owned_by_others(root: Path, name: str) -> dict[str, dict[str, Any]]:
-    """{path: {"bundle", "state"}} of all files and directories that other bundles of the host own or are about to."""
+    """Return {path: {"bundle", "state"}} for the paths that other bundles on the host own or are about to own."""
     owned: dict[str, dict[str, Any]] = {}
     if not root.is_dir():
         return owned
@@ -274,20 +280,20 @@ def owned_by_others(root: Path, name: str) -> dict[str, dict[str, Any]]:
 
 
 def read_pending(name: str, root: Path = ROOT) -> dict[str, str]:
-    """{unit: reload|restart} that bundle `name` has caused and nobody has carried out yet."""
+    """Return the {unit: reload|restart} effects of bundle `name` that have not been performed yet."""
     return Store(name, root).pending()
 
 
 def carried_out(names: Iterable[str], units: Iterable[str]) -> None:
-    """Note that units have been acted upon, which bundles asked for. Raises Refused as clear_pending does."""
+    """Clear the pending effects of the bundles for these units. Raises Refused as `clear_pending` does."""
     for name, unit in itertools.product(names, list(units)):
         clear_pending(name, unit)
 
 
 def clear_pending(name: str, unit: str, done: str = "restart", root: Path = ROOT) -> bool:
-    """Note that a unit has been acted upon; a mere reload leaves a pending restart. Tells whether anything was cleared.
+    """Clear a unit's pending effect, and return whether anything was cleared. A reload does not clear a restart.
 
-    Raises Refused when the host's lock is kept by a transaction.
+    Raises Refused if a transaction holds the host lock.
     """
     if not (root / name / "pending.json").exists():
         return False

@@ -2,11 +2,11 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""How a bundle travels: one JSON request and the contents that go with it, in one piece.
+"""The wire format of a bundle: a JSON request and its file contents in one payload.
 
-Layout: 8 bytes big endian length of the JSON header, the header, then all contents one after the other. The header
-is `{"request": {...}, "contents": [[sha256, size], ...]}`. As a module argument it is compressed and base64 encoded;
-as a file (large sets) it lies as it is, so that contents are read where they are and never all at once.
+Layout: the length of the JSON header (8 bytes, big-endian), the header, then the concatenated contents. The header is
+`{"request": {...}, "contents": [[sha256, size], ...]}`. As a module argument, the payload is compressed and
+base64-encoded. Large bundles are sent as an uncompressed file, so that contents are read in place and not all at once.
 """
 
 from __future__ import annotations
@@ -27,10 +27,10 @@ _LENGTH = struct.Struct(">Q")
 
 
 class Damaged(ValueError):
-    """A content is not what its hash says."""
+    """A content does not match its hash."""
 
     def __init__(self, sha256: str):
-        super().__init__(f"content {sha256} is damaged")
+        super().__init__(f"content {sha256} is corrupt")
         self.sha256 = sha256
 
 
@@ -58,27 +58,27 @@ class Content:
         return cls(digest, size, path=path)
 
     def chunks(self) -> Iterator[bytes]:
-        """The bytes in pieces. Raises OSError, Damaged when the file ends too early."""
+        """Yield the bytes in chunks. Raises OSError, or Damaged if the file is truncated."""
         if self._data is not None:
             yield self._data
             return
-        assert self._path is not None  # noqa: S101 - one of the two is always given
+        assert self._path is not None  # noqa: S101 - either data or path is always set
         with self._path.open("rb") as stream:
             stream.seek(self._offset)
-            left = self.size
-            while left:
-                piece = stream.read(min(CHUNK, left))
-                if not piece:
+            remaining = self.size
+            while remaining:
+                chunk = stream.read(min(CHUNK, remaining))
+                if not chunk:
                     raise Damaged(self.sha256)
-                left -= len(piece)
-                yield piece
+                remaining -= len(chunk)
+                yield chunk
 
     def copy_to(self, stream: IO[bytes]) -> None:
-        """Write it to a stream. Raises OSError, Damaged."""
+        """Write the content to a stream. Raises OSError, Damaged."""
         digest = hashlib.sha256()
-        for piece in self.chunks():
-            digest.update(piece)
-            stream.write(piece)
+        for chunk in self.chunks():
+            digest.update(chunk)
+            stream.write(chunk)
         if digest.hexdigest() != self.sha256:
             raise Damaged(self.sha256)
 
@@ -87,16 +87,16 @@ class Content:
 
 
 def hash_file(path: Path) -> tuple[str, int]:
-    """SHA-256 (hex) and size in bytes of a regular file; a symlink is not followed. Raises OSError."""
+    """Return the SHA-256 (hex) and size in bytes of a regular file, without following symlinks. Raises OSError."""
     digest = hashlib.sha256()
     size = 0
     with os.fdopen(os.open(path, os.O_RDONLY | os.O_NOFOLLOW | os.O_CLOEXEC), "rb") as stream:
         while True:
-            piece = stream.read(CHUNK)
-            if not piece:
+            chunk = stream.read(CHUNK)
+            if not chunk:
                 return digest.hexdigest(), size
-            digest.update(piece)
-            size += len(piece)
+            digest.update(chunk)
+            size += len(chunk)
 
 
 def _header(request: Mapping[str, Any], contents: Iterable[Content]) -> bytes:
@@ -106,23 +106,23 @@ def _header(request: Mapping[str, Any], contents: Iterable[Content]) -> bytes:
 
 
 def pack(request: Mapping[str, Any], contents: Iterable[Content]) -> str:
-    """Everything as one printable string for a module argument."""
+    """Encode a request and its contents as one printable string for a module argument."""
     contents = list(contents)
-    packer = zlib.compressobj(6)
-    pieces = [packer.compress(_header(request, contents))]
-    pieces += [packer.compress(piece) for content in contents for piece in content.chunks()]
-    pieces.append(packer.flush())
-    return base64.b64encode(b"".join(pieces)).decode()
+    compressor = zlib.compressobj(6)
+    parts = [compressor.compress(_header(request, contents))]
+    parts += [compressor.compress(chunk) for content in contents for chunk in content.chunks()]
+    parts.append(compressor.flush())
+    return base64.b64encode(b"".join(parts)).decode()
 
 
 def unpack(text: str) -> tuple[dict[str, Any], dict[str, Content]]:
-    """The request and its contents by hash. Raises ValueError when the string is damaged."""
+    """Return the request and its contents by hash. Raises ValueError if the string is corrupt."""
     try:
         raw = zlib.decompress(base64.b64decode(text, validate=True))
         (length,) = _LENGTH.unpack_from(raw)
         header = json.loads(raw[_LENGTH.size : _LENGTH.size + length])
     except (binascii.Error, zlib.error, struct.error, ValueError) as error:
-        raise ValueError(f"the bundle was damaged on its way: {error}") from error
+        raise ValueError(f"the bundle was corrupted in transit: {error}") from error
     contents = {}
     offset = _LENGTH.size + length
     for sha256, size in header["contents"]:
@@ -136,18 +136,18 @@ def write_file(stream: IO[bytes], contents: Iterable[Content]) -> None:
     contents = list(contents)
     stream.write(_header({}, contents))
     for content in contents:
-        for piece in content.chunks():
-            stream.write(piece)
+        for chunk in content.chunks():
+            stream.write(chunk)
 
 
 def read_file(path: Path) -> dict[str, Content]:
-    """The contents of a file by hash; they stay in the file. Raises OSError, ValueError when it is damaged."""
+    """Return a file's contents by hash, without loading them. Raises OSError, or ValueError if the file is corrupt."""
     with path.open("rb") as stream:
         try:
             (length,) = _LENGTH.unpack(stream.read(_LENGTH.size))
             header = json.loads(stream.read(length))
         except (struct.error, ValueError) as error:
-            raise ValueError(f"{path} was damaged on its way: {error}") from error
+            raise ValueError(f"{path} was corrupted in transit: {error}") from error
     contents = {}
     offset = _LENGTH.size + length
     for sha256, size in header["contents"]:

@@ -1,10 +1,10 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Work in the directories of a service, with no more rights than the service has.
+"""File operations in a service's directories, with no more privileges than the service has.
 
-A service can lay links wherever it may write. Root would follow them, and read or write for it what it can't reach
-itself.
+A service can create symlinks wherever it has write access. Root would follow them, and read or write files that the
+service itself cannot access.
 """
 
 from __future__ import annotations
@@ -18,13 +18,13 @@ from pathlib import Path
 
 
 def first_stranger(place: Path) -> int:
-    """Return the uid that decides what a path leads to: of the first directory or link on the way that is not root's.
+    """Return the UID that controls how a path resolves: the owner of its first component that root does not own.
 
-    What does not exist counts as its parent's. 0 when the whole way is root's.
+    A missing component counts as owned by its parent's owner. Returns 0 if root owns every component.
     """
-    for step in [*reversed(place.parents), place]:
+    for component in [*reversed(place.parents), place]:
         try:
-            owner = step.lstat().st_uid
+            owner = component.lstat().st_uid
         except FileNotFoundError:
             return 0
         if owner:
@@ -34,10 +34,10 @@ def first_stranger(place: Path) -> int:
 
 @contextmanager
 def as_owner(place: Path) -> Iterator[None]:
-    """Do everything to files with the rights of whom a path belongs to; of root when that is root's alone.
+    """Access files with the privileges of a path's owner, or as root if root owns the entire path.
 
-    place: what has to be there already, mostly the directory in which something is made, renamed or removed. Programs
-    that are started within get root's rights back: start them as the user. Files that were opened before stay open.
+    place: an existing path, usually the directory in which something is created, renamed or removed. Processes started
+    in this context regain root privileges, so start them as the user. Files that are already open stay open.
     """
     owner = 0 if os.geteuid() else first_stranger(place)
     if not owner:
@@ -46,11 +46,11 @@ def as_owner(place: Path) -> Iterator[None]:
     groups, group = os.getgroups(), os.getegid()
     try:
         account = pwd.getpwuid(owner)
-        own, others = account.pw_gid, os.getgrouplist(account.pw_name, account.pw_gid)
-    except KeyError:  # a user who is gone
-        own, others = place.lstat().st_gid, []
-    os.setgroups(others)
-    os.setegid(own)
+        primary, supplementary = account.pw_gid, os.getgrouplist(account.pw_name, account.pw_gid)
+    except KeyError:  # the user was deleted
+        primary, supplementary = place.lstat().st_gid, []
+    os.setgroups(supplementary)
+    os.setegid(primary)
     os.seteuid(owner)
     try:
         yield
@@ -61,18 +61,18 @@ def as_owner(place: Path) -> Iterator[None]:
 
 
 def make_directory(place: Path, user: str) -> None:
-    """Let a service have a directory that nobody else may look into, unless there is one already."""
+    """Create a private directory for a service, unless it already exists."""
     if place.exists():
         return
     with as_owner(place.parent):
         place.mkdir(mode=0o700, parents=True)
-        if os.geteuid() == 0:  # among root's own, where nobody else can exchange it
+        if os.geteuid() == 0:  # root owns the parents, so no other user can swap the directory
             account = pwd.getpwnam(user)
             os.chown(place, account.pw_uid, account.pw_gid)
 
 
 def remove(place: Path) -> bool:
-    """Remove what a service has, a directory with all that is in it. Returns whether there was anything."""
+    """Remove a service's file or directory tree. Returns whether it existed."""
     with as_owner(place.parent):
         if not os.path.lexists(place):
             return False
@@ -80,7 +80,7 @@ def remove(place: Path) -> bool:
             place.unlink()
             return True
         with suppress(OSError):
-            place.rmdir()  # an empty one may be root's, as `lost+found` on a new disk is
+            place.rmdir()  # an empty directory may be owned by root, such as `lost+found` on a new disk
             return True
         shutil.rmtree(place)
         return True

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What a unit said last: the reason in a message about one that failed."""
+"""The last log lines of a unit, for error messages that explain why it failed."""
 
 from __future__ import annotations
 
@@ -11,8 +11,8 @@ from ansible_collections.holdfast.platform.plugins.module_utils._host.run import
 
 
 def last_words(unit: str, lines: int = 12, invocation: str = "") -> str:
-    """The last lines of a unit, or of one invocation of it alone."""
-    # The journal reads what programs print in its own time: those of one that has just ended may not be there yet.
+    """Return the last log lines of a unit, or of one invocation of it."""
+    # journald reads process output asynchronously, so the lines of a process that just exited may still be missing.
     with suppress(Failed):
         run(["journalctl", "--sync"], check=False, timeout=20)
     select = [f"_SYSTEMD_INVOCATION_ID={invocation}"] if invocation else ["-u", unit]

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A login with a credential, to try it. Each service has its own way, `LOGINS` in its package's `logins.py`."""
+"""Test logins that verify a credential. Each service implements them as `LOGINS` in its package's `logins.py`."""
 
 from __future__ import annotations
 
@@ -11,15 +11,15 @@ from ansible_collections.holdfast.platform.plugins.module_utils._host.run import
 
 
 class Refused(Failed):
-    """The service does not take the credential; everything else that goes wrong says nothing of it."""
+    """The service rejected the credential. Any other failure is inconclusive."""
 
 
 @dataclass(frozen=True)
 class Login:
-    """A service that has to take the credential.
+    """A service that must accept the credential.
 
-    kind names the protocol; every one of hosts is tried, and has to prove that it is `name`. For etcd and Patroni hosts
-    are base URLs, and certificate and key are files that the client shows.
+    kind is the protocol. Every entry in hosts is tried and must prove that it is `name`. For etcd and Patroni, hosts
+    are base URLs, and certificate and key are the client certificate and key files.
     """
 
     kind: str

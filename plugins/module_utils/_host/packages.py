@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Packages of a Debian-family host: what is missing, and its installation without any service being started."""
+"""Find and install missing packages on a Debian-family host without starting any service."""
 
 from __future__ import annotations
 
@@ -17,15 +17,15 @@ from ansible_collections.holdfast.platform.plugins.module_utils._host import dur
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Done, Failed, run
 from ansible_collections.holdfast.platform.plugins.module_utils._host.wait import REAL, Clock
 
-# invoke-rc.d asks this program before it starts a service; 101 forbids it
+# invoke-rc.d runs this script before it starts a service; exit status 101 forbids the start
 # (https://people.debian.org/~hmh/invokerc.d-policyrc.d-specification.txt).
 POLICY = Path("/usr/sbin/policy-rc.d")
 OURS = b"#!/bin/sh\n# Holdfast installs packages: no service is started before it has its configuration.\nexit 101\n"
-#: What tells of a change of packages, or that one was cut off. See `settled`.
+#: Paths that reveal a package change or an interrupted installation. See `result_cache`.
 RESTS_ON = ("/var/lib/dpkg/status", "/var/lib/dpkg/updates/", str(POLICY), f"{POLICY}.kept-by-holdfast")
-#: Where apt keeps what the archives have, and what names these archives.
+#: The directories of apt's package lists and of its repository configuration.
 LISTS, SOURCES = Path("/var/lib/apt/lists"), Path("/etc/apt")
-# Seconds for another program that works with packages: a fresh host has its own daily run at once.
+# Seconds to wait for another package manager process. A new host starts its daily apt job immediately.
 PATIENCE = 120
 APT = [
     "apt-get",
@@ -38,84 +38,87 @@ APT = [
     "-o",
     "Dpkg::Options::=--force-confdef",
 ]
-# needrestart must restart nothing, and nobody would read its scan of all processes.
+# needrestart must not restart anything, and its scan of all processes is not needed.
 QUIET = {"DEBIAN_FRONTEND": "noninteractive", "NEEDRESTART_MODE": "l", "NEEDRESTART_SUSPEND": "1"}
-# With this, systemctl only changes files, as when an image is built. Package scripts then cannot start a service past
-# the policy, and do not reload systemd two or three times each.
+# With this setting, systemctl only changes files, as in an image build. Maintainer scripts then cannot bypass the
+# policy to start a service, and do not reload systemd two or three times each.
 OFFLINE = {"SYSTEMD_OFFLINE": "1"}
 
 
 def missing(names: Iterable[str], status: str) -> list[str]:
-    """Which of names are not installed.
+    """Return the names that are not installed, in their original order.
 
-    status is what `dpkg-query -W -f '${db:Status-Abbrev} ${Package}\\n'` printed; `ii ` and `hi ` are installed
-    (dpkg-query(1)). The order of names is kept. A name can say which version to install, as apt writes it: `loki=3.*`.
+    status is the output of `dpkg-query -W -f '${db:Status-Abbrev} ${Package}\\n'`, where `ii ` and `hi ` mean installed
+    (dpkg-query(1)). A name can include a version in apt syntax: `loki=3.*`.
     """
     installed = {line[3:].strip() for line in status.splitlines() if line[:2] in ("ii", "hi")}
     return [name for name in names if name.partition("=")[0] not in installed]
 
 
 def planned(simulation: str) -> list[str]:
-    """The packages that an `apt-get --simulate install` would set up: its `Inst name ...` lines, sorted."""
+    """Return the sorted packages that `apt-get --simulate install` would install, from its `Inst name ...` lines."""
     return sorted({line.split()[1] for line in simulation.splitlines() if line.startswith("Inst ")})
 
 
 def configured(output: str) -> list[str]:
-    """The packages that an `apt-get install` has set up: dpkg's `Setting up name:arch (version) ...` lines, sorted."""
+    """Return the sorted packages that apt installed, from dpkg's `Setting up name:arch (version) ...` lines."""
     return sorted(set(re.findall(r"^Setting up ([^\s:]+)", output, re.MULTILINE)))
 
 
 def apt(*arguments: str, timeout: float = 600, check: bool = True, offline: bool = False, clock: Clock = REAL) -> Done:
-    """Run apt-get, as `run` does, when nobody else does.
+    """Run apt-get as `run` does, retrying while another process holds an apt lock.
 
-    apt itself waits for the lock of dpkg alone, and fails at once for those of its lists and its archive.
-    offline: keep package scripts away from the running systemd; the caller reloads it afterwards.
+    apt itself waits only for the dpkg lock, and fails immediately on the lists and archives locks.
+    offline: keep maintainer scripts away from the running systemd. The caller reloads systemd afterward.
     """
     environment = {**QUIET, **OFFLINE} if offline else QUIET
-    end = clock.now() + PATIENCE
+    deadline = clock.now() + PATIENCE
     while True:
-        done = run([*APT, *arguments], env=environment, timeout=timeout, check=False, proxies=True)
-        if "Could not get lock" not in done.err or clock.now() >= end:
+        result = run([*APT, *arguments], env=environment, timeout=timeout, check=False, proxies=True)
+        if "Could not get lock" not in result.err or clock.now() >= deadline:
             break
         clock.sleep(2)
-    if check and done.status:
-        raise Failed(f"apt-get {' '.join(arguments)}: exit status {done.status}: {done.err.strip()[-2000:]}")
-    return done
+    if check and result.status:
+        raise Failed(f"apt-get {' '.join(arguments)}: exit status {result.status}: {result.err.strip()[-2000:]}")
+    return result
 
 
 def insist(files: str, version: str, key: str) -> bool:
-    """Raise Failed when a file of the pattern `files` names another version than the one that key asks for, or when its
-    directory is a mount point without data: a service makes and replaces that directory itself.
+    """Check that existing data is compatible with `version`, and return whether the host has data for the service.
 
-    Returns whether there is any: whether the host has data of the service.
+    Raises Failed if a file matching `files` contains a different version than the variable `key` requests. Also raises
+    if its directory is a mount point without data, because the service creates and replaces that directory itself.
     """
     paths = sorted(glob.glob(files))  # noqa: PTH207 - the pattern is absolute
-    for place in glob.glob(str(Path(files).parent)):  # noqa: PTH207
-        if os.path.ismount(place) and not Path(place, Path(files).name).exists():
-            way = f"mount that disk at {files.partition('/*')[0]}"
-            raise Failed(f"{place} is a mount point, where data can't begin, and nothing was changed: {way}")
-    for path in paths:
-        found = Path(path).read_text(encoding="utf-8").strip()
-        if found != version:
+    for directory in glob.glob(str(Path(files).parent)):  # noqa: PTH207
+        if os.path.ismount(directory) and not Path(directory, Path(files).name).exists():
+            remedy = f"mount that disk at {files.partition('/*')[0]}"
             raise Failed(
-                f"{key} is {version}, and {path} says {found}: packages of another major version can't run these data, "
-                f"and nothing was changed. Set {key}: {found}; to a new major version leads docs/operations/upgrade.md"
+                f"{directory} is a mount point and cannot be a new data directory; nothing was changed: {remedy}"
+            )
+    for path in paths:
+        data_version = Path(path).read_text(encoding="utf-8").strip()
+        if data_version != version:
+            raise Failed(
+                f"{key} is {version}, but {path} contains {data_version}: packages of a different major version cannot "
+                f"use this data; nothing was changed. Set {key}: {data_version}; for a major upgrade, see "
+                "docs/operations/upgrade.md"
             )
     return bool(paths)
 
 
 def read_missing(names: list[str]) -> list[str]:
-    """Ask dpkg which of names are missing. Raises Failed on a host without dpkg."""
-    plain = [name.partition("=")[0] for name in names]
-    done = run(["dpkg-query", "-W", "-f", "${db:Status-Abbrev} ${Package}\n", *plain], check=False)
-    return missing(names, done.out)
+    """Query dpkg for the names that are not installed. Raises Failed on a host without dpkg."""
+    package_names = [name.partition("=")[0] for name in names]
+    result = run(["dpkg-query", "-W", "-f", "${db:Status-Abbrev} ${Package}\n", *package_names], check=False)
+    return missing(names, result.out)
 
 
 def read_versions(names: Sequence[str]) -> dict[str, str]:
     """Return the version of each package that is installed, or that an interrupted run has unpacked."""
-    plain = [name.partition("=")[0] for name in names]
-    done = run(["dpkg-query", "-W", "-f", "${db:Status-Status} ${Package} ${Version}\n", *plain], check=False)
-    rows = [line.split() for line in done.out.splitlines()]
+    package_names = [name.partition("=")[0] for name in names]
+    result = run(["dpkg-query", "-W", "-f", "${db:Status-Status} ${Package} ${Version}\n", *package_names], check=False)
+    rows = [line.split() for line in result.out.splitlines()]
     return {row[1]: row[2] for row in rows if row[0] not in ("not-installed", "config-files")}
 
 
@@ -139,14 +142,14 @@ def pin(pins: Mapping[str, str], *, check: bool) -> list[str]:
     changed = []
     for name, version in pins.items():
         file = SOURCES / "preferences.d" / f"holdfast-{name}.pref"
-        wanted = preferences(name, str(version)) if version else ""
-        if wanted == (file.read_text(encoding="utf-8") if file.exists() else ""):
+        content = preferences(name, str(version)) if version else ""
+        if content == (file.read_text(encoding="utf-8") if file.exists() else ""):
             continue
         changed.append(name)
         if check:
             continue
-        if wanted:
-            durable.write(file, wanted, 0o644)
+        if content:
+            durable.write(file, content, 0o644)
         else:
             file.unlink()
     return changed
@@ -154,11 +157,11 @@ def pin(pins: Mapping[str, str], *, check: bool) -> list[str]:
 
 @contextlib.contextmanager
 def services_stay_down() -> Iterator[None]:
-    """Let no package start its service: a service starts after it has its configuration, not before.
+    """Prevent packages from starting their services, which must be configured first.
 
-    A policy that the host already has is put aside as it is, and back afterwards, also when the installation fails.
+    An existing policy-rc.d is moved aside and restored afterward, even if the installation fails.
     """
-    allow_services()  # a run that was killed may have left its policy
+    allow_services()  # a killed run may have left our policy in place
     if os.path.lexists(POLICY):
         POLICY.replace(_aside(POLICY))
     descriptor, temporary = tempfile.mkstemp(dir=POLICY.parent, prefix=".policy-rc.d-")
@@ -173,24 +176,24 @@ def services_stay_down() -> Iterator[None]:
 
 
 def _aside(path: Path) -> Path:
-    """Where a file of the host's own waits while ours is in its place."""
+    """Return the path where the host's original file is kept while ours replaces it."""
     return Path(f"{path}.kept-by-holdfast")
 
 
 def allow_services() -> None:
-    """Take our policy away, and put the host's own back; nothing when ours is not in force."""
-    ours = POLICY.is_file() and POLICY.read_bytes() == OURS
-    if os.path.lexists(_aside(POLICY)) and (ours or not os.path.lexists(POLICY)):
+    """Remove our policy and restore the host's original one. Does nothing if our policy is not in place."""
+    is_our_policy = POLICY.is_file() and POLICY.read_bytes() == OURS
+    if os.path.lexists(_aside(POLICY)) and (is_our_policy or not os.path.lexists(POLICY)):
         _aside(POLICY).replace(POLICY)
-    elif ours:
+    elif is_our_policy:
         POLICY.unlink()
 
 
 @contextlib.contextmanager
 def in_place(files: Mapping[str, str]) -> Iterator[None]:
-    """Let files be there that packages read while they are being installed: a path and its content each.
+    """Write the files, given as {path: content}, that packages read during installation.
 
-    What somebody else has there is put aside, and is back afterwards, for the bundle that takes its place to keep.
+    An existing file is moved aside and restored afterward, so that the bundle that replaces it can save the original.
     """
     for path, content in files.items():
         Path(path).parent.mkdir(parents=True, exist_ok=True)
@@ -204,70 +207,69 @@ def in_place(files: Mapping[str, str]) -> Iterator[None]:
 
 
 def put_back(paths: Iterable[str]) -> None:
-    """Put files of others back in their places; a run that was killed may have left them aside."""
+    """Restore the original files that were moved aside, including those that a killed run left behind."""
     for path in map(Path, paths):
         if os.path.lexists(_aside(path)):
             _aside(path).replace(path)
 
 
 def renew() -> None:
-    """Fetch the package lists anew."""
+    """Update the package lists."""
     apt("update")
-    os.utime(LISTS)  # apt itself leaves the time when no archive has news
+    os.utime(LISTS)  # apt does not update the mtime if no repository has changed
 
 
 def behind() -> bool:
-    """Whether an archive was named after the lists were fetched.
+    """Return whether the repository configuration changed after the package lists were last updated.
 
-    They may know a name nevertheless: the distribution has an older package of it, or quite another program.
+    Stale lists may still contain a name: the distribution may have an older version or an unrelated package.
     """
     files = [SOURCES / "sources.list", *(SOURCES / "sources.list.d").glob("*")]
-    named = [file.stat().st_mtime for file in files if file.is_file()]
-    return LISTS.is_dir() and max(named, default=0) > LISTS.stat().st_mtime
+    modified = [file.stat().st_mtime for file in files if file.is_file()]
+    return LISTS.is_dir() and max(modified, default=0) > LISTS.stat().st_mtime
 
 
 def install(names: list[str], *, check: bool) -> list[str]:
-    """Install names and what they need; the package lists are renewed when they are older than the list of archives, or
-    don't have a name.
+    """Install packages and their dependencies.
 
-    Returns the packages that were (with check: would be) set up. Raises Failed with what apt said.
+    The package lists are updated if they are older than the repository configuration or lack a requested name.
+    Returns the packages that were installed, or would be in check mode. Raises Failed with apt's error output.
     """
-    wish = ["--no-install-recommends", "install", *names]
+    arguments = ["--no-install-recommends", "install", *names]
     if check:
-        simulation = apt("--simulate", *wish, check=False)
-        # It fails with package lists that are missing or old: a run would renew them first.
+        simulation = apt("--simulate", *arguments, check=False)
+        # The simulation fails if the package lists are missing or stale. A real run would update them first.
         return sorted(names) if simulation.status else planned(simulation.out)
     if behind():
         renew()
     with services_stay_down():
-        # No simulation first: it costs twice as much CPU as apt's share of the installation.
-        attempts = [apt(*wish, timeout=1800, check=False, offline=True)]
+        # Do not simulate first: that costs twice as much CPU as apt's share of the installation.
+        attempts = [apt(*arguments, timeout=1800, check=False, offline=True)]
         if attempts[0].status:
             configure()
-            # The lists may lack a name, or name files that the archive has replaced since.
+            # The lists may lack a name, or refer to files that the repository has since replaced.
             renew()
-            attempts.append(apt(*wish, timeout=1800, check=False, offline=True))
+            attempts.append(apt(*arguments, timeout=1800, check=False, offline=True))
     if Path("/run/systemd/system").is_dir():
         run(["systemctl", "daemon-reload"])
     if attempts[-1].status:
-        raise Failed(f"apt can't install {', '.join(names)}: {attempts[-1].err.strip()[-2000:]}")
+        raise Failed(f"apt cannot install {', '.join(names)}: {attempts[-1].err.strip()[-2000:]}")
     return configured("".join(attempt.out for attempt in attempts))
 
 
 def add_users(names: Sequence[str], *, check: bool) -> list[str]:
-    """Make the system users that are missing, who can't log in, and their groups; their names. With check: those that
-    would be made."""
-    known = {kind: {name for name in names if _known(kind, name)} for kind in ("passwd", "group")}
-    lacking = [name for name in names if not (name in known["passwd"] and name in known["group"])]
-    for name in [] if check else lacking:
-        if name not in known["group"]:
+    """Create missing no-login system users and their groups. Returns the names that were, or would be, created."""
+    existing = {kind: {name for name in names if _known(kind, name)} for kind in ("passwd", "group")}
+    missing_users = [name for name in names if not (name in existing["passwd"] and name in existing["group"])]
+    for name in [] if check else missing_users:
+        if name not in existing["group"]:
             run(["groupadd", "--system", name])
-        if name in known["passwd"]:  # a vendor's package has made it without a group
+        if name in existing["passwd"]:  # a vendor package created the user without a group
             run(["usermod", "--append", "--groups", name, name])
         else:
             home = ["--home-dir", "/nonexistent", "--shell", "/usr/sbin/nologin"]
             run(["useradd", "--system", "--gid", name, *home, name])
-    return lacking
+    return missing_users
 
 
 def _known(kind: str, name: str) -> bool:
@@ -275,5 +277,5 @@ def _known(kind: str, name: str) -> bool:
 
 
 def configure() -> None:
-    """Finish packages that a run which was killed left half done; apt asks for a person's hand then."""
+    """Configure the packages that a killed run left half installed. apt would otherwise require manual intervention."""
     run(["dpkg", "--configure", "-a", "--force-confold", "--force-confdef"], env=QUIET, timeout=1800, check=False)

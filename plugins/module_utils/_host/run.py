@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Running a program on the host, for code that knows nothing of Ansible."""
+"""Run commands on the host, for code that does not depend on Ansible."""
 
 from __future__ import annotations
 
@@ -14,12 +14,12 @@ from typing import Any
 
 
 class Failed(Exception):
-    """Something on the host did not work; the text says what, and what the program said."""
+    """An operation on the host failed. The message names the operation and includes any command output."""
 
 
 @dataclass(frozen=True)
 class Done:
-    """The outcome of a program: exit status and what it printed, as text."""
+    """The result of a command: its exit status, stdout and stderr."""
 
     status: int
     out: str
@@ -37,47 +37,47 @@ def run(
     files: Collection[int] = (),
     proxies: bool = False,
 ) -> Done:
-    """Run argv without a shell, in the C locale, and wait.
+    """Run argv without a shell, in the C locale, and wait for it to exit.
 
-    env is added to the environment; timeout is in seconds. Secrets belong into stdin or env, never into argv.
-    user: whose rights the program gets; files: descriptors that it gets, as /dev/fd/<number>.
-    proxies: for a program that asks the world outside. Others talk to the site, where a proxy of the environment has no
-    business; kubeadm would even write it into the control plane.
-    Raises Failed when the program is missing, takes too long or, with check, ends with another status than 0.
+    env is added to the environment; timeout is in seconds. Pass secrets in stdin or env, never in argv.
+    user: the user to run as. files: file descriptors to pass, available as /dev/fd/<number>.
+    proxies: keep the proxy variables, for a command that accesses the internet. Other commands connect within the site
+    and must not use a proxy; kubeadm would even write it into the control plane configuration.
+    Raises Failed if the command is not installed, times out or, with check, exits with a nonzero status.
     """
     name = " ".join(argv)
-    given = {key: value for key, value in os.environ.items() if proxies or not key.lower().endswith("_proxy")}
+    inherited = {key: value for key, value in os.environ.items() if proxies or not key.lower().endswith("_proxy")}
     try:
-        done = subprocess.run(  # noqa: S603 - argv lists only, no shell
+        process = subprocess.run(  # noqa: S603 - argv lists only, no shell
             list(argv),
-            env={**given, "LC_ALL": "C.UTF-8", **(env or {})},
+            env={**inherited, "LC_ALL": "C.UTF-8", **(env or {})},
             input=stdin,
             capture_output=True,
             encoding="utf-8",
-            errors="replace",  # a journal may hold anything
+            errors="replace",  # the journal may contain arbitrary bytes
             timeout=timeout,
             check=False,
             pass_fds=files,
             **_rights(user),
         )
     except FileNotFoundError as error:
-        raise Failed(f"{name}: the program is not installed on this host") from error
+        raise Failed(f"{name}: the command is not installed on this host") from error
     except OSError as error:
         raise Failed(f"{name}: {error.strerror}") from error
     except subprocess.TimeoutExpired as error:
-        raise Failed(f"{name}: no end after {timeout:g} s") from error
-    if check and done.returncode:
-        said = (done.stderr.strip() or done.stdout.strip())[-2000:]
-        raise Failed(f"{name}: exit status {done.returncode}: {said}")
-    return Done(done.returncode, done.stdout, done.stderr)
+        raise Failed(f"{name}: timed out after {timeout:g} s") from error
+    if check and process.returncode:
+        output = (process.stderr.strip() or process.stdout.strip())[-2000:]
+        raise Failed(f"{name}: exit status {process.returncode}: {output}")
+    return Done(process.returncode, process.stdout, process.stderr)
 
 
 def _rights(user: str | None) -> dict[str, Any]:
-    """The arguments of `subprocess.run` for a program that runs as another user."""
+    """Return the `subprocess.run` arguments that run a command as another user."""
     if user is None:
         return {}
     try:
         account = pwd.getpwnam(user)
     except KeyError as error:
-        raise Failed(f"{user}: this host has no such user") from error
+        raise Failed(f"{user}: no such user on this host") from error
     return {"user": account.pw_uid, "group": account.pw_gid, "extra_groups": os.getgrouplist(user, account.pw_gid)}

@@ -1,10 +1,10 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What modules found in order here, and what that rests on: while nothing of it changes, none has to look again.
+"""A cache of unchanged module results. A module is skipped while none of the paths that it depends on has changed.
 
-A module that had nothing to do leaves its answer, the mark of what it was asked, and how each path stood that it looked
-at, as git does in its index. docs/decisions/0030-settled.md says why that can be trusted.
+A module that changed nothing stores its result, a digest of its request, and the metadata of each path that it
+inspected, like Git's index. docs/decisions/0030-settled.md explains why this is safe.
 """
 
 from __future__ import annotations
@@ -23,11 +23,11 @@ from typing import Any
 from ansible_collections.holdfast.platform.plugins.module_utils._host import durable
 
 ROOT = Path("/var/lib/holdfast/settled")
-#: Where accounts get their numbers.
+#: The files that map account names to IDs.
 ACCOUNTS = ("/etc/passwd", "/etc/group")
-#: Two changes within this time (ns) may leave a file with the same times: file systems count up to 2 s as one.
+#: Two changes within this interval (ns) may leave the same timestamps: file system granularity can be as coarse as 2 s.
 GRAIN = 2_000_000_000
-#: Where the times begin in what `seen` returns.
+#: The index of the first timestamp in the list that `fingerprint` returns.
 _TIMES = 5
 
 _began = time.time_ns()
@@ -36,59 +36,67 @@ _began = time.time_ns()
 def leave(
     mark: str, answer: Mapping[str, Any], paths: Iterable[str], patterns: Iterable[str] = (), root: Path = ROOT
 ) -> bool:
-    """Keep the answer of a module that had nothing to do. Returns whether it was kept.
+    """Cache the result of a module that changed nothing. Returns whether it was cached.
 
-    mark: `<name> <digest>`, from the controller; without one nothing is kept. paths: all that the answer rests on.
-    patterns: shell patterns; what matches them belongs to the paths, and so does that nothing else does.
-    Nothing is kept when something has changed since this module began to look, or right before that.
+    mark: `<name> <digest>` from the controller; nothing is cached without it. paths: all paths that the result depends
+    on. patterns: glob patterns; the result depends on each match, and on the set of matches staying the same.
+    Nothing is cached if a path changed after this module started, or shortly before.
     """
     name, _, digest = mark.partition(" ")
     if not digest:
         return False
-    with suppress(OSError):  # a full disk is no reason to fail when there is nothing to do
+    with suppress(OSError):  # a full disk must not fail a module that has nothing to change
         matches = {pattern: sorted(glob.glob(pattern)) for pattern in patterns}  # noqa: PTH207 - they are absolute
-        rests = {path: seen(path) for path in [*paths, *(path for found in matches.values() for path in found)]}
-        if any(time_ns > _began - GRAIN for state in rests.values() for time_ns in state[_TIMES:]):
+        fingerprints = {
+            path: seen(path) for path in [*paths, *(path for matched in matches.values() for path in matched)]
+        }
+        if any(time_ns > _began - GRAIN for state in fingerprints.values() for time_ns in state[_TIMES:]):
             return False
         root.mkdir(mode=0o700, exist_ok=True)
-        record = {"digest": digest, "answer": answer, "made": time.time_ns(), "patterns": matches, "paths": rests}
+        record = {
+            "digest": digest,
+            "answer": answer,
+            "made": time.time_ns(),
+            "patterns": matches,
+            "paths": fingerprints,
+        }
         durable.write(root / f"{name}.json", json.dumps(record), 0o600)
         return True
     return False
 
 
 def standing(key: str, root: Path = ROOT) -> dict[str, dict[str, Any]]:
-    """The answers that still hold, by name: {"tag", "answer"}. The tag is that of the digest under the run's key."""
-    found = {}
+    """Return the valid entries as {name: {"tag", "answer"}}. The tag is the HMAC of the digest under the run's key."""
+    entries = {}
     for file in sorted(root.glob("*.json")):
-        with suppress(OSError, ValueError, KeyError, TypeError, AttributeError):  # one of another format doesn't hold
+        with suppress(OSError, ValueError, KeyError, TypeError, AttributeError):  # other formats are not valid
             record = json.loads(file.read_text(encoding="utf-8"))
             if _holds(record):
                 tag = hmac.new(key.encode(), record["digest"].encode(), "sha256").hexdigest()
-                found[file.stem] = {"tag": tag, "answer": record["answer"]}
-    return found
+                entries[file.stem] = {"tag": tag, "answer": record["answer"]}
+    return entries
 
 
 def _holds(record: Mapping[str, Any]) -> bool:
     return (
-        record["made"] <= time.time_ns()  # else the clock went back, and a change may have the old times
-        and all(sorted(glob.glob(pattern)) == there for pattern, there in record["patterns"].items())  # noqa: PTH207
+        record["made"] <= time.time_ns()  # otherwise the clock jumped back, and a change may have the old timestamps
+        and all(sorted(glob.glob(pattern)) == matched for pattern, matched in record["patterns"].items())  # noqa: PTH207
         and all(seen(path) == state for path, state in record["paths"].items())
     )
 
 
 def seen(path: str) -> list[int]:
-    """What tells that a path was changed; empty when nothing is there. Raises OSError.
+    """Return the metadata that reveals a change to a path, or an empty list if it does not exist. Raises OSError.
 
-    Of a directory only type, mode and owner count; with a slash at its end its times too, which tell what comes and
-    goes in it. Of a symbolic link its target counts as well.
+    For a directory, only the type, mode and owner count. With a trailing slash its timestamps also count, which reveals
+    added and removed entries. For a symlink, the target also counts.
     """
     try:
-        here = os.lstat(path)
-        access = [here.st_mode, here.st_uid, here.st_gid]
-        if stat.S_ISDIR(here.st_mode) and not path.endswith("/"):
+        link = os.lstat(path)
+        access = [link.st_mode, link.st_uid, link.st_gid]
+        if stat.S_ISDIR(link.st_mode) and not path.endswith("/"):
             return access
-        there = os.stat(path)  # noqa: PTH116 - as above
+        target = os.stat(path)  # noqa: PTH116 - as above
     except (FileNotFoundError, NotADirectoryError):
         return []
-    return [*access, there.st_ino, there.st_size, there.st_mtime_ns, max(here.st_ctime_ns, there.st_ctime_ns)]
+    return [*access, target.st_ino, target.st_size, target.st_mtime_ns, max(link.st_ctime_ns, target.st_ctime_ns)]

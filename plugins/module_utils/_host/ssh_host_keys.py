@@ -1,10 +1,10 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The host keys of sshd by generation: which there are, new ones, and what sshd shows.
+"""Generations of sshd host keys: list them, generate new ones, and verify which keys sshd presents.
 
-A generation is a directory below /etc/ssh/holdfast with a key of each type. The first one has none: its keys are those
-that sshd had before, made when it was installed. Private keys are made here and stay here.
+A generation is a directory under /etc/ssh/holdfast with one key of each type. The first generation has no directory: it
+consists of the keys generated when sshd was installed. Private keys are generated on the host and never leave it.
 """
 
 from __future__ import annotations
@@ -21,21 +21,21 @@ from ansible_collections.holdfast.platform.plugins.module_utils._host.wait impor
 
 HOME = Path("/etc/ssh/holdfast")
 SSHD = "/usr/sbin/sshd"
-#: Keys, generations, and what sshd's configuration is made of. See `settled`.
+#: The keys, the generations and the sshd configuration files. See `result_cache`.
 RESTS_ON = ("/etc/ssh/*", "/etc/ssh/*/*", "/etc/ssh/*/*/*")
 
-# ssh-keygen's name of a type, by how a public key of it begins.
+# Maps the prefix of a public key to the ssh-keygen key type.
 TYPES = {"ssh-ed25519": "ed25519", "ssh-rsa": "rsa", "ecdsa-sha2-nistp256": "ecdsa"}
-# How a client asks for a key of that type alone (ssh_config(5), HostKeyAlgorithms).
+# The algorithms with which a client requests only this key type (ssh_config(5), HostKeyAlgorithms).
 _ALGORITHMS = {"ssh-rsa": "rsa-sha2-512,rsa-sha2-256"}
 
-# What sshd -T says for all addresses of the host.
-_ALL = ("0.0.0.0", "[::]")  # noqa: S104 - read, never listened at
+# The wildcard addresses in the output of sshd -T.
+_ALL = ("0.0.0.0", "[::]")  # noqa: S104 - only parsed, never bound
 
 
 @dataclass(frozen=True)
 class Wanted:
-    """The generations by name: the one that sshd shows, the one that comes next, and the one before."""
+    """The names of the current, next and previous generations. sshd presents the current one."""
 
     current: str
     next: str = ""
@@ -47,43 +47,43 @@ class Wanted:
 
 
 def choose(listed: Sequence[str], made: Mapping[str, Sequence[str]], wanted: Wanted) -> dict[str, list[str]]:
-    """The key files of each wanted generation that has some, in the order in which sshd has to list them.
+    """Return the key files of each requested generation that has any, in the order in which sshd must list them.
 
-    listed: the files of which sshd's configuration knows now; made: the files of generations that have a directory.
-    The current generation, else the previous one, takes those that belong to none when it has none of its own: those of
-    the installation, or of an older generation on a host that was away during a rotation.
+    listed: the files in the current sshd configuration. made: the files of the generations that have a directory.
+    The current generation, or else the previous one, inherits the unassigned keys if it has none of its own. These are
+    the keys from the installation, or those of an older generation on a host that missed a rotation.
     """
-    ours = {file for files in made.values() for file in files}
+    assigned = {file for files in made.values() for file in files}
     older = {file for name in made.keys() - set(wanted.names) for file in made[name]}
-    heirloom = [file for file in listed if file not in ours] or [file for file in listed if file in older]
-    heir = next((name for name in (wanted.current, wanted.previous) if name and name not in made), "")
-    found = {name: list(made.get(name, heirloom if name == heir else [])) for name in wanted.names}
-    return {name: files for name, files in found.items() if files}
+    inherited = [file for file in listed if file not in assigned] or [file for file in listed if file in older]
+    inheritor = next((name for name in (wanted.current, wanted.previous) if name and name not in made), "")
+    by_generation = {name: list(made.get(name, inherited if name == inheritor else [])) for name in wanted.names}
+    return {name: files for name, files in by_generation.items() if files}
 
 
 def unwanted(present: Collection[str], listed: Collection[str]) -> list[str]:
-    """Of the private keys that are there those which sshd does not know of any more."""
+    """Return the private keys that exist but are no longer in the sshd configuration."""
     return sorted(set(present) - set(listed))
 
 
 class HostKeys:
-    """The keys of this host. home: where generations are; program: sshd."""
+    """The keys of this host. home: the directory of the generations. program: the path of sshd."""
 
     def __init__(self, home: Path = HOME, program: str = SSHD):
         self.home, self.program = home, program
 
     def settings(self) -> dict[str, list[str]]:
-        """sshd's configuration (sshd -T): all values of each keyword. Empty where it is not installed."""
+        """Return all values of each sshd keyword (sshd -T), or an empty dict if sshd is not installed."""
         if not Path(self.program).exists():
             return {}
-        found: dict[str, list[str]] = {}
+        settings: dict[str, list[str]] = {}
         for line in run([self.program, "-T"]).out.splitlines():
             keyword, _, value = line.partition(" ")
-            found.setdefault(keyword, []).append(value)
-        return found
+            settings.setdefault(keyword, []).append(value)
+        return settings
 
     def made(self) -> dict[str, list[str]]:
-        """The files of the generations that have a directory."""
+        """Return the key files of each generation that has a directory."""
         if not self.home.is_dir():
             return {}
         return {
@@ -93,75 +93,77 @@ class HostKeys:
         }
 
     def make(self, name: str, types: Sequence[str]) -> None:
-        """Make the keys of a generation, all of them or none. Raises Failed."""
+        """Generate all keys of a generation atomically. Raises Failed."""
         self.home.mkdir(mode=0o755, exist_ok=True)
-        with tempfile.TemporaryDirectory(prefix=".", dir=self.home) as workplace:
-            fresh = Path(workplace, name)
-            fresh.mkdir(mode=0o755)
+        with tempfile.TemporaryDirectory(prefix=".", dir=self.home) as temporary:
+            staged = Path(temporary, name)
+            staged.mkdir(mode=0o755)
             for kind in types:
-                run(["ssh-keygen", "-q", "-t", kind, "-N", "", "-C", "", "-f", str(fresh / f"ssh_host_{kind}_key")])
-            fresh.rename(self.home / name)
+                run(["ssh-keygen", "-q", "-t", kind, "-N", "", "-C", "", "-f", str(staged / f"ssh_host_{kind}_key")])
+            staged.rename(self.home / name)
 
     def remove(self, listed: Collection[str]) -> bool:
-        """Remove the keys that sshd does not know of. Returns whether there were any."""
-        places = [*Path("/etc/ssh").glob("ssh_host_*_key"), *self.home.glob("*/ssh_host_*_key")]
-        gone = unwanted([str(file) for file in places], listed)
-        for file in gone:
+        """Remove the keys that are not in the sshd configuration. Returns whether any were removed."""
+        key_files = [*Path("/etc/ssh").glob("ssh_host_*_key"), *self.home.glob("*/ssh_host_*_key")]
+        obsolete = unwanted([str(file) for file in key_files], listed)
+        for file in obsolete:
             Path(file).unlink()
             Path(f"{file}.pub").unlink(missing_ok=True)
         for directory in self.home.iterdir() if self.home.is_dir() else []:
             if not any(directory.glob("ssh_host_*_key")):
                 shutil.rmtree(directory)
-        return bool(gone)
+        return bool(obsolete)
 
 
 def public_key(file: str) -> str:
-    """The public part of a key file: its type and the key itself. Raises Failed."""
+    """Return the public key for a private key file, as `type base64`. Raises Failed."""
     return " ".join(run(["ssh-keygen", "-y", "-P", "", "-f", file]).out.split()[:2])
 
 
 def kind_of(key: str) -> str:
-    """What ssh-keygen calls the type of a public key. Raises Failed for one that it would make otherwise."""
+    """Return the ssh-keygen type of a public key. Raises Failed if ssh-keygen would generate a different key type."""
     name = key.split(maxsplit=1)[0]
     if name not in TYPES:
-        raise Failed(f"sshd has a host key of the type {name}; another one of that type is not made")
+        raise Failed(f"sshd has a host key of type {name}; generating a new key of this type is not supported")
     return TYPES[name]
 
 
 def tried(files: Sequence[str], program: str = SSHD) -> list[str]:
-    """Why a client would not get to the login with these keys: an sshd of its own shows each of them to ssh."""
-    return [f"{file}: {why}" for file in files if (why := shown(public_key(file), f"{program} -i -o HostKey={file}"))]
+    """Test each key with ssh against a temporary sshd, and return the errors that would prevent a login."""
+    return [
+        f"{file}: {error}" for file in files if (error := shown(public_key(file), f"{program} -i -o HostKey={file}"))
+    ]
 
 
 def served(files: Sequence[str], listen: Sequence[str], seconds: float = 15) -> list[str]:
-    """Why these are not the keys that the running sshd shows. listen: where it does, as sshd -T says it."""
+    """Return an error for each key that the running sshd does not present. listen: its addresses, from sshd -T."""
     address, port = place(listen)
 
-    def look() -> list[str]:
-        return [f"{file}: {why}" for file in files if (why := shown(public_key(file), "", ["-p", port, address]))]
+    def probe() -> list[str]:
+        return [f"{file}: {error}" for file in files if (error := shown(public_key(file), "", ["-p", port, address]))]
 
-    return until(look, seconds)
+    return until(probe, seconds)
 
 
 def place(listen: Sequence[str]) -> tuple[str, str]:
-    """Address and port of sshd for a client on this host. An address that stands for all may lack one of IPv6."""
-    four = f"{_ALL[0]}:"
-    address, _, port = next((entry for entry in listen if entry.startswith(four)), listen[0]).rpartition(":")
+    """Return the address and port of sshd for a local client. Prefer the IPv4 wildcard, as IPv6 may be unavailable."""
+    ipv4_wildcard = f"{_ALL[0]}:"
+    address, _, port = next((entry for entry in listen if entry.startswith(ipv4_wildcard)), listen[0]).rpartition(":")
     return dict(zip(_ALL, ("127.0.0.1", "::1"))).get(address, address.strip("[]")), port
 
 
 def shown(key: str, proxy: str, target: Sequence[str] = ("sshd",)) -> str:
-    """Why the server at the end of a command, or at an address, does not prove to have this key; empty when it does."""
+    """Return an error unless the server, behind a proxy command or at an address, proves that it has this key."""
     kind = key.split(maxsplit=1)[0]
-    with tempfile.NamedTemporaryFile("w", prefix="holdfast-", encoding="utf-8") as known:
-        known.write(f"trial {key}\n")
-        known.flush()
+    with tempfile.NamedTemporaryFile("w", prefix="holdfast-", encoding="utf-8") as known_hosts:
+        known_hosts.write(f"trial {key}\n")
+        known_hosts.flush()
         options = {
             "BatchMode": "yes",
             "ConnectTimeout": "10",
             "HostKeyAlias": "trial",
             "HostKeyAlgorithms": _ALGORITHMS.get(kind, kind),
-            "UserKnownHostsFile": known.name,
+            "UserKnownHostsFile": known_hosts.name,
             "GlobalKnownHostsFile": "/dev/null",
             "StrictHostKeyChecking": "yes",
             "UpdateHostKeys": "no",
@@ -174,38 +176,42 @@ def shown(key: str, proxy: str, target: Sequence[str] = ("sshd",)) -> str:
 
 
 def judge(done: Done) -> str:
-    """What ssh's end means when it offers no way to log in: that it is refused comes after the server's proof."""
+    """Return the ssh error, or "" for "Permission denied", which ssh reports only after it verified the host key."""
     if "Permission denied (" in done.err:
         return ""
-    return " ".join(done.err.split())[-200:] or f"ssh ended with {done.status}"
+    return " ".join(done.err.split())[-200:] or f"ssh exited with {done.status}"
 
 
 def ensure(state: str, wanted: Wanted, *, check: bool, keys: HostKeys | None = None) -> dict[str, Any]:
-    """Carry out a state of the module; returns its result. Raises Failed.
+    """Apply a state of the module and return its result. Raises Failed.
 
-    In check mode keys that would be made have no files yet.
+    In check mode, keys that would be generated have no files yet.
     """
     keys = keys or HostKeys()
     settings, changed, problems = keys.settings(), False, []
     listed = [file for file in settings.get("hostkey", []) if Path(file).exists()]
-    found = choose(listed, keys.made(), wanted)
-    if state == "present" and wanted.next and wanted.next not in found:
+    by_generation = choose(listed, keys.made(), wanted)
+    if state == "present" and wanted.next and wanted.next not in by_generation:
         changed = True
         if not check:
-            keys.make(wanted.next, [kind_of(public_key(file)) for file in found.get(wanted.current, [])])
-            found = choose(listed, keys.made(), wanted)
-    elif state == "tried" and not (check and wanted.next not in found):
-        problems = tried(found.get(wanted.next, []), keys.program) if wanted.next in found else ["there is no new key"]
+            keys.make(wanted.next, [kind_of(public_key(file)) for file in by_generation.get(wanted.current, [])])
+            by_generation = choose(listed, keys.made(), wanted)
+    elif state == "tried" and not (check and wanted.next not in by_generation):
+        problems = (
+            tried(by_generation.get(wanted.next, []), keys.program)
+            if wanted.next in by_generation
+            else ["there is no new key"]
+        )
     elif state in ("served", "trimmed") and not check:
-        problems = served(found.get(wanted.current, []), settings["listenaddress"])
+        problems = served(by_generation.get(wanted.current, []), settings["listenaddress"])
     if problems:
         raise Failed("; ".join(problems))
     if state == "trimmed" and not check:
         changed = keys.remove(settings["hostkey"])
-    public = {name: [public_key(file) for file in files] for name, files in found.items()}
+    public = {name: [public_key(file) for file in files] for name, files in by_generation.items()}
     return {
         "changed": changed,
-        "files": [file for files in found.values() for file in files],
-        "public_keys": [key for these in public.values() for key in these],
+        "files": [file for files in by_generation.values() for file in files],
+        "public_keys": [key for generation_keys in public.values() for key in generation_keys],
         "current": public.get(wanted.current, []),
     }

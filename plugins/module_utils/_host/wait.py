@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Waiting until nothing speaks against going on."""
+"""Polling until a condition is met."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ Reasons = TypeVar("Reasons", str, "list[str]")
 
 @dataclass(frozen=True)
 class Clock:
-    """Time, so that tests need none."""
+    """An injectable clock, so that tests do not have to sleep."""
 
     now: Callable[[], float] = time.monotonic
     sleep: Callable[[float], None] = time.sleep
@@ -24,14 +24,14 @@ class Clock:
 REAL = Clock()
 
 
-def until(look: Callable[[], Reasons], seconds: float, pause: float = 0.3, clock: Clock = REAL) -> Reasons:
-    """Look until there is no reason to wait any more or seconds are over, with a pause (seconds) between two looks.
+def until(probe: Callable[[], Reasons], seconds: float, pause: float = 0.3, clock: Clock = REAL) -> Reasons:
+    """Poll every `pause` seconds until the callback returns no reasons to wait or `seconds` have elapsed.
 
-    Returns the last reasons, empty when there were none.
+    Returns the last reasons, which are empty on success.
     """
-    end = clock.now() + seconds
+    deadline = clock.now() + seconds
     while True:
-        reasons = look()
-        if not reasons or clock.now() >= end:
+        reasons = probe()
+        if not reasons or clock.now() >= deadline:
             return reasons
         clock.sleep(pause)

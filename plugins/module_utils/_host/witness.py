@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What a host has seen of the site's evidence: a file for each chain, a line `<sequence> <hash>` for each head."""
+"""Audit log heads witnessed by a host: one file per chain, with one `<sequence> <hash>` line per head."""
 
 from __future__ import annotations
 
@@ -13,19 +13,19 @@ ROOT = Path("/var/lib/holdfast/evidence")
 
 
 def heads(text: str) -> list[list[object]]:
-    """The heads in a file's text as [sequence, hash]; a line that a crash cut off is left out."""
-    found = (re.fullmatch(r"(\d+) ([0-9a-f]{64})", line) for line in text.splitlines())
-    return [[int(match[1]), match[2]] for match in found if match]
+    """Parse a file's heads into [sequence, hash] pairs, skipping any line truncated by a crash."""
+    matches = (re.fullmatch(r"(\d+) ([0-9a-f]{64})", line) for line in text.splitlines())
+    return [[int(match[1]), match[2]] for match in matches if match]
 
 
 def read(root: Path = ROOT) -> dict[str, list[list[object]]]:
-    """What this host has seen, {chain: heads}. Raises OSError."""
+    """Return {chain: heads} as recorded on this host. Raises OSError."""
     paths = sorted(root.iterdir()) if root.is_dir() else []
     return {path.name: heads(path.read_text(encoding="ascii", errors="replace")) for path in paths}
 
 
 def keep(chain: str, sequence: int, own: str, root: Path = ROOT) -> bool:
-    """Add a head; whether it is new here. Nothing is ever taken away. Raises OSError."""
+    """Append a head, and return whether it is new on this host. Heads are never removed. Raises OSError."""
     root.mkdir(mode=0o700, parents=True, exist_ok=True)
     path = root / chain
     if path.exists() and [sequence, own] in heads(path.read_text(encoding="ascii", errors="replace")):

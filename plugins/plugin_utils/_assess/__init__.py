@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What a first run would do to hosts that have a past: what the site wants of them, the judgement, and its table."""
+"""Assessment of existing hosts before the first deployment: the desired state, the findings and the report."""
 
 from __future__ import annotations

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What a first run would do to a host as it is. A pure function of what the site wants and what was seen."""
+"""The effects of a first deployment on an existing host, as a pure function of the desired state and the facts."""
 
 from __future__ import annotations
 
@@ -13,16 +13,16 @@ from typing import Any
 from ansible_collections.holdfast.platform.plugins.module_utils._assess.data import MOST
 from ansible_collections.holdfast.platform.plugins.plugin_utils._assess.wanted import Listener, Wanted
 
-#: What a run would do, worst first.
+#: The effects of a deployment, most severe first.
 EFFECTS = ("lost", "in the way", "closed", "replaced", "new", "the host")
-#: MiB that have to be free where services keep data: packages, a day of logs, and databases that are still empty.
+#: Minimum free MiB on a data file system: enough for packages, a day of logs and empty databases.
 FREE = 3072
-#: Seconds that a clock may be wrong by: logins and certificates bear more, clusters complain from here on.
+#: Maximum clock skew in seconds. Logins and certificates tolerate more, but clusters start to warn at this point.
 SKEW = 2.0
-#: Who asks for an address itself, and is answered: the firewall lets these answers in.
+#: DHCP client ports. The firewall accepts the replies to these clients.
 CLIENTS = frozenset({("udp", 68), ("udp", 546)})
 REMOTE = ("nfs", "nfs4", "cifs", "smb3", "9p", "fuse.sshfs")
-#: Where a node has its identity in a cluster.
+#: The directory that holds a node's cluster identity.
 KUBERNETES = "/etc/kubernetes"
 
 Seen = Mapping[str, Any]
@@ -30,9 +30,10 @@ Seen = Mapping[str, Any]
 
 @dataclass(frozen=True)
 class Row:
-    """One finding: what a run would do, what was found, and the way out. loss: by which name a run may go on.
+    """A finding: the effect of a deployment, the description (`what`) and the remedy (`way`).
 
-    adoptable: whether a run can take over what would be lost. stops: whether a run can't come to its end.
+    loss: the name that confirms the loss, so that a deployment can continue. adoptable: whether a deployment can adopt
+    the data instead. stops: whether the finding blocks the deployment.
     """
 
     effect: str
@@ -44,159 +45,170 @@ class Row:
 
 
 def judge(wanted: Wanted, seen: Seen, began: float, ended: float) -> list[Row]:
-    """Return the findings, worst first.
+    """Return the findings, most severe first.
 
-    seen: what `look.look` of the host gave, between `began` and `ended` by the controller's clock, in seconds.
+    seen: the result of `collect_facts` on the host. began, ended: the controller's Unix time before and after the call.
     """
-    judges: Sequence[Callable[[Wanted, Seen], Iterator[Row]]] = (
+    checks: Sequence[Callable[[Wanted, Seen], Iterator[Row]]] = (
         _taken, _data, _written, _names, _tables, _closed, _addresses, _login, _resolvers, _system, _space,
     )  # fmt: skip
-    rows = _joined(wanted, seen, [row for one in judges for row in one(wanted, seen)])
+    rows = _joined(wanted, seen, [row for check in checks for row in check(wanted, seen)])
     rows += _clock(seen["time"], began, ended)
-    rows += [Row("in the way", f"can't be looked at: {reason}") for reason in seen["unseen"]]
+    rows += [Row("in the way", f"cannot be inspected: {reason}") for reason in seen["unseen"]]
     return sorted((_adoptable(wanted, row) for row in rows), key=lambda row: EFFECTS.index(row.effect))
 
 
 def _joined(wanted: Wanted, seen: Seen, rows: list[Row]) -> list[Row]:
-    """Leave no name to give a Kubernetes cluster up by: our files would break it, and no other one would begin."""
-    services = {service for service, places in seen.get("data", {}).items() if KUBERNETES in places}
+    """Block a Kubernetes node, with no override: our files would break its cluster and not bootstrap a new one."""
+    services = {service for service, directories in seen.get("data", {}).items() if KUBERNETES in directories}
     if not services:
         return rows
-    what = f"{wanted.name} is a node of a Kubernetes cluster already, which a run would break"
-    way = "take it out of there, as docs/operations/adopt.md says under Kubernetes"
-    return [Row("lost", what, way, stops=True), *(row for row in rows if row.loss.partition("/")[2] not in services)]
+    finding = f"{wanted.name} is already a node of a Kubernetes cluster, which a deployment would break"
+    remedy = "remove the node from that cluster; see the Kubernetes section of docs/operations/adopt.md"
+    return [
+        Row("lost", finding, remedy, stops=True),
+        *(row for row in rows if row.loss.partition("/")[2] not in services),
+    ]
 
 
 def _adoptable(wanted: Wanted, row: Row) -> Row:
-    """Name the better way out, where there is one."""
+    """Suggest adoption as the first remedy if the service supports it."""
     if row.loss.partition("/")[2] not in wanted.adopts:
         return row
-    way = f"let the site have its data: site_adopt={row.loss} (holdfast: --adopt {row.loss}). Or {row.way}"
-    return replace(row, way=way, adoptable=True)
+    remedy = f"adopt its data into the site: site_adopt={row.loss} (holdfast: --adopt {row.loss}). Or {row.way}"
+    return replace(row, way=remedy, adoptable=True)
 
 
 def unreachable(message: str) -> Row:
-    """Judge a host that could not be looked at, by what Ansible says."""
-    ways = {
+    """Return the finding for a host that could not be inspected, with a remedy based on Ansible's error."""
+    remedies = {
         "sudo: ": "install sudo on the host, or log in as root: ansible_user",
-        "sudoers": "let the user use sudo, or log in as somebody who may: ansible_user",
-        "sudo": "give the password of sudo: --ask-become-pass, or ansible_become_password in a vaulted file",
-        "Permission denied": "name the user and the key that may log in: ansible_user, ansible_ssh_private_key_file. "
-        "Where only root may, make a user first: docs/first-site.md",
-        "Host key verification failed": "log in once by hand (`ssh HOST`), and compare the key that it shows",
-        "python": "install python3 on the host, or name it: ansible_python_interpreter",
+        "sudoers": "allow the user to use sudo, or log in as a user who can: ansible_user",
+        "sudo": "provide the sudo password: --ask-become-pass, or ansible_become_password in a vaulted file",
+        "Permission denied": "set a user and key that can log in: ansible_user, ansible_ssh_private_key_file. "
+        "If only root can log in, create a user first: docs/first-site.md",
+        "Host key verification failed": "log in manually once (`ssh HOST`) and verify the host key fingerprint",
+        "python": "install python3 on the host, or set its path: ansible_python_interpreter",
     }
-    way = next((way for word, way in ways.items() if word.lower() in message.lower()), "look whether `ssh HOST` works")
-    return Row("in the way", f"can't be looked at: {' '.join(message.split())[:300]}", way)
+    remedy = next(
+        (remedy for word, remedy in remedies.items() if word.lower() in message.lower()), "check that `ssh HOST` works"
+    )
+    return Row("in the way", f"cannot be inspected: {' '.join(message.split())[:300]}", remedy)
 
 
 def _taken(wanted: Wanted, seen: Seen) -> Iterator[Row]:
-    """Ports that another program has."""
+    """Report ports that another process already uses."""
     for program, unit, listeners in _clashes(wanted, seen.get("listening", ())):
         for service in dict.fromkeys(listener.service for listener in listeners):
-            own = [listener for listener in listeners if listener.service == service]
-            ports = ", ".join(str(listener.port) for listener in own)
-            keys = ", ".join(f"{listener.key}: ..." for listener in own if listener.key)
-            end = f"end it (`systemctl disable --now {unit}`)" if unit else "end it"
-            # Two can't run as one unit.
-            beside = keys and (service, unit) not in wanted.units
-            move = f", or move ours: ports: {{{service}: {{{keys}}}}}" if beside else ""
+            service_listeners = [listener for listener in listeners if listener.service == service]
+            ports = ", ".join(str(listener.port) for listener in service_listeners)
+            keys = ", ".join(f"{listener.key}: ..." for listener in service_listeners if listener.key)
+            stop = f"stop it (`systemctl disable --now {unit}`)" if unit else "stop it"
+            # Two servers cannot run side by side if they share a unit name.
+            can_coexist = keys and (service, unit) not in wanted.units
+            move = f", or change the site's ports: ports: {{{service}: {{{keys}}}}}" if can_coexist else ""
             yield Row(
                 "lost",
-                f"{program} listens on {ports}, where {wanted.titles[service]} has to",
-                f"copy its data and {end}{move}",
+                f"{program} listens on {ports}, which {wanted.titles[service]} needs",
+                f"back up its data and {stop}{move}",
                 f"{wanted.name}/{service}",
             )
 
 
 def _clashes(wanted: Wanted, listening: Sequence[Seen]) -> Iterator[tuple[str, str, list[Listener]]]:
-    """List the programs, with their unit, that listen where services of the site will."""
-    for program, unit in dict.fromkeys((one["program"], one["unit"]) for one in listening):
-        has = {(one["protocol"], one["port"]) for one in listening if (one["program"], one["unit"]) == (program, unit)}
-        listeners = [one for one in wanted.listeners if (one.protocol, one.port) in has]
+    """List the processes, with their units, that listen on ports that the site's services need."""
+    for program, unit in dict.fromkeys((entry["program"], entry["unit"]) for entry in listening):
+        bound = {
+            (entry["protocol"], entry["port"])
+            for entry in listening
+            if (entry["program"], entry["unit"]) == (program, unit)
+        }
+        listeners = [entry for entry in wanted.listeners if (entry.protocol, entry.port) in bound]
         if listeners:
             yield program, unit, listeners
 
 
 def _data(wanted: Wanted, seen: Seen) -> Iterator[Row]:
-    """Data of a server that is not ours."""
-    for service, places in seen.get("data", {}).items():
-        for place, found in places.items():
+    """Report the data of unmanaged servers."""
+    for service, directories in seen.get("data", {}).items():
+        for path, usage in directories.items():
             title = wanted.titles[service]
-            more = "more than " if found["files"] >= MOST else ""
+            more = "more than " if usage["files"] >= MOST else ""
             yield Row(
                 "lost",
-                f"{title} has data here that are not ours: {place}, {more}{_size(found['bytes'])}",
-                f"a run founds a {title} of its own: copy these data first, and move {place} away",
+                f"{title} has unmanaged data on this host: {path}, {more}{_size(usage['bytes'])}",
+                f"a deployment bootstraps a new {title}: back up this data first, and move {path} away",
                 f"{wanted.name}/{service}",
             )
 
 
 def _written(wanted: Wanted, seen: Seen) -> Iterator[Row]:
-    """Files that somebody wrote; those of a program that runs for somebody are its end."""
+    """Report locally modified files. Replacing the file of a running, unmanaged service counts as a loss."""
     for path, running in seen.get("written", {}).items():
         service = wanted.files[path]
         if path == "/etc/hosts":
             continue
         units = ", ".join(running)
         if running and service not in wanted.everywhere:
-            what = f"{units} runs with a {path} of its own, and {wanted.titles[service]} writes another"
-            yield Row("lost", what, "let it run on another host", f"{wanted.name}/{service}")
+            finding = f"{units} runs with a custom {path}, which {wanted.titles[service]} would overwrite"
+            yield Row("lost", finding, "move that service to another host", f"{wanted.name}/{service}")
         else:
-            what = path + (f", and {units} restarts" if units else "")
-            way = f"{service}_* has settings for what it says. It is kept as generation 0 of the bundle {service}"
-            yield Row("replaced", what, way)
+            finding = path + (f", which restarts {units}" if units else "")
+            remedy = (
+                f"move its settings to the {service}_* variables. The file is kept as generation 0 of bundle {service}"
+            )
+            yield Row("replaced", finding, remedy)
     if "base" in wanted.titles and seen.get("time_daemons"):
         daemons = ", ".join(seen["time_daemons"])
-        yield Row("replaced", f"{daemons}, by chrony", "base_time_servers names the servers that it asks")
+        yield Row("replaced", f"{daemons}, by chrony", "set its time servers in base_time_servers")
 
 
 def _names(wanted: Wanted, seen: Seen) -> Iterator[Row]:
-    """Names that people gave to addresses."""
+    """Report the custom /etc/hosts entries that would be removed."""
     lost = {address: names for address, names in seen.get("names", {}).items() if address not in wanted.site}
     if lost and "base" in wanted.titles:
         keep = ", ".join(f"{address}: [{', '.join(names.split())}]" for address, names in lost.items())
-        what = f"/etc/hosts, without {', '.join(lost.values())}"
-        yield Row("replaced", what, f"to keep them: base_hosts: {{{keep}}}")
+        finding = f"/etc/hosts, without {', '.join(lost.values())}"
+        yield Row("replaced", finding, f"to keep them: base_hosts: {{{keep}}}")
 
 
 def _tables(wanted: Wanted, seen: Seen) -> Iterator[Row]:
-    """Firewalls of others: what they drop is lost, whatever ours accepts. Beside ours they have been let stand."""
+    """Report other firewalls, which drop packets even if ours accepts them. They block only the first `base` run."""
     loss = f"{wanted.name}/firewall" if "base" in wanted.titles else ""
     for table in seen.get("tables", ()):
         name = f"{table['family']} {table['name']}"
         if name == "inet holdfast":
             continue
         if table["configured"]:
-            what = f"table {name} of /etc/nftables.conf, {table['rules']} rule(s): gone at the next boot"
-            what += ", its translation of addresses too" if table["translates"] else ""
-            way = f"to keep it, move it to a file /etc/nftables.d/NAME.nft that begins with `destroy table {name}`"
-            yield Row("lost", what, way, loss)
+            finding = f"table {name} in /etc/nftables.conf, {table['rules']} rule(s): lost at the next boot"
+            finding += ", including its NAT rules" if table["translates"] else ""
+            remedy = f"to keep it, move it to a file /etc/nftables.d/NAME.nft that starts with `destroy table {name}`"
+            yield Row("lost", finding, remedy, loss)
         if "input" in table["drops"]:
-            what = f"the firewall table {name} drops what it does not know, and so what the site needs"
-            end = f"`ufw disable`, `systemctl disable --now firewalld`, or `nft delete table {name}`"
-            way = f"end that firewall ({end}), and let ours have what it lets in: base_firewall_flows"
-            yield Row("in the way", what, way, loss)
+            finding = f"the firewall table {name} drops traffic by default, including traffic that the site needs"
+            commands = f"`ufw disable`, `systemctl disable --now firewalld`, or `nft delete table {name}`"
+            remedy = f"disable that firewall ({commands}), and add the traffic that it allows to base_firewall_flows"
+            yield Row("in the way", finding, remedy, loss)
         if "forward" in table["drops"] and wanted.pods:
-            what = f"table {name} drops what is forwarded, and so what pods of different nodes say to each other"
-            yield Row("in the way", what, "take Docker, or that firewall, off this node")
+            finding = f"table {name} drops forwarded packets, including traffic between pods on different nodes"
+            yield Row("in the way", finding, "remove Docker, or that firewall, from this node")
 
 
 def _closed(wanted: Wanted, seen: Seen) -> Iterator[Row]:
-    """Programs that others reach today, and that no flow leads to."""
+    """Report ports that are reachable now and that no firewall flow will allow."""
     if not wanted.firewall or "base" not in wanted.titles:
         return
-    taken = {(one.protocol, one.port) for one in wanted.listeners}
+    taken = {(entry.protocol, entry.port) for entry in wanted.listeners}
     open_now: dict[tuple[str, str], list[int]] = {}
-    for one in seen.get("listening", ()):
-        port = (one["protocol"], one["port"])
-        if port not in wanted.accepted | taken | CLIENTS and not _loopback(one["address"]):
-            ports = open_now.setdefault((one["program"], one["protocol"]), [])
-            ports += [one["port"]] if one["port"] not in ports else []
+    for entry in seen.get("listening", ()):
+        port = (entry["protocol"], entry["port"])
+        if port not in wanted.accepted | taken | CLIENTS and not _loopback(entry["address"]):
+            ports = open_now.setdefault((entry["program"], entry["protocol"]), [])
+            ports += [entry["port"]] if entry["port"] not in ports else []
     for (program, protocol), ports in open_now.items():
         keep = ", ".join(f"{{port: {port}, protocol: {protocol}, sources: [...]}}" for port in ports)
-        what = f"{protocol} {', '.join(map(str, ports))} of {program}: nobody reaches it any more"
-        yield Row("closed", what, f"to keep it open: base_firewall_flows: [{keep}]")
+        finding = f"{protocol} {', '.join(map(str, ports))} of {program}: will no longer be reachable"
+        yield Row("closed", finding, f"to keep it open: base_firewall_flows: [{keep}]")
 
 
 def _loopback(address: str) -> bool:
@@ -204,52 +216,56 @@ def _loopback(address: str) -> bool:
 
 
 def _addresses(wanted: Wanted, seen: Seen) -> Iterator[Row]:
-    """The address of the inventory, and the one that others see."""
+    """Compare the inventory address with the host's addresses and with the source address that other hosts see."""
     if seen.get("addresses") and wanted.address not in seen["addresses"]:
-        has = ", ".join(address for address in seen["addresses"] if not _loopback(address))
-        what = f"{wanted.address} is no address of the host, which has {has}"
-        yield Row("in the way", what, "give the host one of these as `address`; ansible_host may be another")
+        addresses = ", ".join(address for address in seen["addresses"] if not _loopback(address))
+        finding = f"{wanted.address} is not an address of the host, which has {addresses}"
+        yield Row("in the way", finding, "set the host's `address` to one of these; ansible_host can be different")
         return
-    ways: dict[str, list[str]] = {}
+    hosts_by_source: dict[str, list[str]] = {}
     for peer, source in seen.get("leaves_by", {}).items():
         if source != wanted.address:
-            ways.setdefault(source, []).append(wanted.site.get(peer, peer))
-    for source, hosts in ways.items():
+            hosts_by_source.setdefault(source, []).append(wanted.site.get(peer, peer))
+    for source, hosts in hosts_by_source.items():
         to = ", ".join(hosts)
         if source:
-            what = f"connections to {to} leave by {source}, not by {wanted.address}: the firewalls there drop them"
-            way = f"let the route name it (`ip route change ... src {wanted.address}`), or take {source} as `address`"
-            yield Row("in the way", what, way)
+            finding = (
+                f"connections to {to} come from {source}, not {wanted.address}: the firewalls there will drop them"
+            )
+            remedy = (
+                f"set the route's source (`ip route change ... src {wanted.address}`), or use {source} as `address`"
+            )
+            yield Row("in the way", finding, remedy)
         else:
-            yield Row("in the way", f"there is no route to {to}", "let the network have one")
+            yield Row("in the way", f"there is no route to {to}", "add a route")
 
 
 def _login(wanted: Wanted, seen: Seen) -> Iterator[Row]:
-    """Whether the run can still log in afterwards."""
+    """Check that the controller can still log in after the deployment."""
     if "base" not in wanted.titles:
         return
     login = seen["login"]
     user, origin = login["user"], login["from"]
     if user == "root" and not wanted.root:
-        way = "log in as somebody with sudo (ansible_user), or set base_ssh_root: prohibit-password"
-        yield Row("in the way", "root logs in, who may not afterwards", way)
+        remedy = "log in as a user with sudo access (ansible_user), or set base_ssh_root: prohibit-password"
+        yield Row("in the way", "the run logs in as root, and root login will be disabled", remedy)
     if origin and wanted.firewall and not _within(origin, [*wanted.admin, *wanted.site]):
-        what = f"you come from {origin}, which `admin` does not let in"
-        yield Row("in the way", what, f"admin: [{origin}] in site.yml")
+        finding = f"you connect from {origin}, which `admin` does not allow"
+        yield Row("in the way", finding, f"admin: [{origin}] in site.yml")
     if origin and not login["keys"] and user not in wanted.users:
-        way = f"base_users: {{{user}: {{keys: [...]}}}}"
-        yield Row("in the way", f"{user} logs in with a password, which sshd takes no more", way)
+        remedy = f"base_users: {{{user}: {{keys: [...]}}}}"
+        yield Row("in the way", f"{user} logs in with a password, which sshd will no longer accept", remedy)
 
 
 def _within(address: str, networks: Sequence[str]) -> bool:
-    """Tell whether an address lies in one of the networks; names and patterns are none."""
-    own = ip_address(address)
+    """Return whether an address is in one of the networks. Host names and patterns are ignored."""
+    parsed = ip_address(address)
     for text in networks:
         try:
             network = ip_network(text, strict=False)
         except ValueError:
             continue
-        if own.version == network.version and own in network:
+        if parsed.version == network.version and parsed in network:
             return True
     return False
 
@@ -257,52 +273,52 @@ def _within(address: str, networks: Sequence[str]) -> bool:
 def _resolvers(wanted: Wanted, seen: Seen) -> Iterator[Row]:
     servers = seen.get("resolvers")
     if servers == []:
-        yield Row("in the way", "/etc/resolv.conf names no name server: packages are not found", "name one")
-    elif servers and wanted.resolves and (own := [server for server in servers if _loopback(server)]):
-        what = f"the name server {', '.join(own)} is the host itself: CoreDNS would ask itself, and end"
-        way = "name only servers that pods reach, in /etc/resolv.conf or kubernetes_content_dns_forward"
-        yield Row("in the way", what, way)
+        yield Row("in the way", "/etc/resolv.conf has no name server: packages cannot be downloaded", "add one")
+    elif servers and wanted.resolves and (loopback := [server for server in servers if _loopback(server)]):
+        finding = f"the name server {', '.join(loopback)} is a loopback address: CoreDNS would query itself and exit"
+        remedy = "list only servers that pods can reach, in /etc/resolv.conf or kubernetes_content_dns_forward"
+        yield Row("in the way", finding, remedy)
 
 
 def _system(wanted: Wanted, seen: Seen) -> Iterator[Row]:
     system = seen["system"]
     if (system["id"], system["version"].partition(".")[0]) != ("debian", "13"):
-        yield Row("in the way", f"this is {system['name']}", "Debian 13 is what the services are made for")
+        yield Row("in the way", f"the host runs {system['name']}", "the services are designed for Debian 13")
     for service, reasons in seen.get("lacks", {}).items():
         yield from (Row("in the way", f"{wanted.titles[service]}: {reason}") for reason in reasons)
     if wanted.titles:
         yield Row("new", ", ".join(wanted.titles.values()))
     if seen.get("sudoers"):
-        yield Row("the host", f"its rules of sudo have a mistake: {seen['sudoers']}", "mend it with `visudo`")
-    extra = [f"language {system['language']}"] if system["language"] else []
+        yield Row("the host", f"the sudoers configuration has an error: {seen['sudoers']}", "fix it with `visudo`")
+    extra = [f"locale {system['language']}"] if system["language"] else []
     extra += ["cloud-init"] if system["cloud_init"] else []
     extra += system["proxies"]
     memory, python = f"{system['memory']} MiB memory", f"Python {system['python']}"
     yield Row("the host", ", ".join([system["name"], f"kernel {system['kernel']}", memory, python, *extra]))
 
 
-def _space(wanted: Wanted, seen: Seen) -> Iterator[Row]:  # noqa: ARG001 - a judge like the others
-    for place, found in seen.get("space", {}).items():
-        if found["read_only"]:
-            yield Row("in the way", f"{place} is mounted read-only", "mount it to be written")
-        if found["free"] < FREE:
-            yield Row("in the way", f"{place} has {found['free']} MiB free", f"{FREE} are needed at least")
-        if found["type"] in REMOTE:
-            what = f"{place} is {found['type']}: databases lose data there when the network fails"
-            yield Row("in the way", what, "mount a disk of the host")
+def _space(wanted: Wanted, seen: Seen) -> Iterator[Row]:  # noqa: ARG001 - same signature as the other checks
+    for path, usage in seen.get("space", {}).items():
+        if usage["read_only"]:
+            yield Row("in the way", f"{path} is mounted read-only", "remount it read-write")
+        if usage["free"] < FREE:
+            yield Row("in the way", f"{path} has {usage['free']} MiB free", f"at least {FREE} MiB is required")
+        if usage["type"] in REMOTE:
+            finding = f"{path} is on {usage['type']}: databases lose data there if the network fails"
+            yield Row("in the way", finding, "mount a local disk")
 
 
 def _clock(time: float, began: float, ended: float) -> Iterator[Row]:
-    """The host's clock, against the controller's before and after."""
-    wrong = time - ended if time > ended else min(time - began, 0)
-    if abs(wrong) > SKEW:
-        side = "ahead of" if wrong > 0 else "behind"
-        what = f"the clock is {abs(wrong):.0f} s {side} the controller's"
-        yield Row("in the way", what, "set it, or name reachable time servers: base_time_servers")
+    """Compare the host's clock with the controller's time before and after the call."""
+    skew = time - ended if time > ended else min(time - began, 0)
+    if abs(skew) > SKEW:
+        side = "ahead of" if skew > 0 else "behind"
+        finding = f"the clock is {abs(skew):.0f} s {side} the controller's"
+        yield Row("in the way", finding, "set the clock, or configure reachable time servers: base_time_servers")
 
 
 def _size(number: int) -> str:
-    """Return bytes as people say them."""
+    """Format a byte count in human-readable units."""
     for unit in ("B", "kB", "MB"):
         if number < 1000:
             return f"{number:.0f} {unit}"

@@ -17,12 +17,12 @@ def together(
 ) -> dict[str, Any]:
     """Return `names` and `before` for the module `packages`: `__<service>_packages` and `__<service>_before_packages`.
 
-    seen: as the module `assess` returns it. A service is left to its own role when the role may still refuse the host:
-    it has requirements, or the host has data of such a server.
+    seen: the facts from the `assess` module. A service is left to its own role if that role may still reject the host,
+    because the role has requirements or the host has existing data for the service.
     """
     names: dict[str, None] = {}
     before: dict[str, str] = {}
-    data = seen.get("data", {})  # of new services only
+    data = seen.get("data", {})  # covers only new services
     for service in services:
         if service.name in data and not data[service.name] and not role_variables.defines(service, "requires"):
             names |= dict.fromkeys(role_variables.read(service, "packages", variables, templar, loader) or ())

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""One table of what was found on all hosts."""
+"""The table of findings for all hosts."""
 
 from __future__ import annotations
 
@@ -10,22 +10,22 @@ from collections.abc import Mapping, Sequence
 from ansible_collections.holdfast.platform.plugins.plugin_utils._assess.judge import EFFECTS, Row
 from ansible_collections.holdfast.platform.plugins.plugin_utils._runs.columns import aligned
 
-HEAD = ("what", "where", "found, and what to do")
-#: Names of hosts beside a finding; more of them stand below it.
+HEAD = ("effect", "hosts", "finding and remedy")
+#: Maximum number of host names shown next to a finding. Longer lists go on a line below it.
 BESIDE = 3
 
 
 def lines(found: Mapping[str, Sequence[Row]]) -> list[str]:
-    """Return the table of {host: rows}, worst first. What is the same on several hosts stands there once."""
+    """Return the table for {host: rows}, most severe first. A finding shared by several hosts is listed once."""
     hosts: dict[tuple[str, str, str], list[str]] = {}
     for host in sorted(found):
         for row in found[host]:
             hosts.setdefault((row.effect, row.what, row.way), []).append(host)
     cells = [HEAD]
-    for (effect, what, way), names in sorted(hosts.items(), key=lambda one: EFFECTS.index(one[0][0])):
+    for (effect, finding, remedy), names in sorted(hosts.items(), key=lambda item: EFFECTS.index(item[0][0])):
         everywhere, many = len(names) == len(found) > 1, len(names) > BESIDE
         where = "all hosts" if everywhere else f"{len(names)} hosts" if many else ", ".join(names)
-        cells.append((effect, where, what))
+        cells.append((effect, where, finding))
         cells += [("", "", f"on {', '.join(names)}")] if many and not everywhere else []
-        cells += [("", "", f"-> {way}")] if way else []
+        cells += [("", "", f"-> {remedy}")] if remedy else []
     return aligned(cells)

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What the site wants of one host, from the inventory and the catalogue: a new service is in it without an edit."""
+"""The desired state of a host, derived from the inventory and the catalog. New services are covered automatically."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ from ansible_collections.holdfast.platform.plugins.plugin_utils._site.inventory 
 
 @dataclass(frozen=True)
 class Listener:
-    """A port that a service will listen on; `key` is how `site_ports` calls it, empty where it can't be moved."""
+    """A port that a service will listen on. `key` is its name in `site_ports`, or empty if the port is fixed."""
 
     service: str
     port: int
@@ -30,13 +30,13 @@ class Listener:
 
 @dataclass(frozen=True)
 class Wanted:
-    """What one host is to become.
+    """The desired state of a host.
 
-    titles: {service: title}. files: {path: service}. site: {address: host}, itself included. accepted: (protocol, port)
-    that the firewall will let in. admin: from where people may log in; users: those who get keys. everywhere: services
-    that all hosts have. adopts: services that can begin with the data of a server that was there. units: (service,
-    unit) of what will run. root: whether root may log in afterwards. pods: whether the host will have some. resolves:
-    whether CoreDNS, in one of them, asks the name servers of the host.
+    titles: {service: title}. files: {path: service}. site: {address: host}, including this host. accepted: the
+    (protocol, port) pairs that the firewall will allow. admin: the allowed SSH sources. users: the users that get keys.
+    everywhere: the services that run on all hosts. adopts: the services that can adopt an existing server's data.
+    units: the (service, unit) pairs that will run. root: whether root can log in afterward. pods: whether the host will
+    run pods. resolves: whether CoreDNS, in one of those pods, forwards queries to the host's name servers.
     """
 
     name: str
@@ -57,7 +57,7 @@ class Wanted:
     resolves: bool = False
 
     def without(self, known: Container[str]) -> Wanted:
-        """Leave out services that the host has already."""
+        """Return the desired state without the services that the host already has."""
         return replace(
             self,
             titles={name: title for name, title in self.titles.items() if name not in known},
@@ -68,22 +68,22 @@ class Wanted:
 def wanted(
     catalogue: Catalogue, inventory: Inventory, asked: Container[str], name: str
 ) -> tuple[Wanted, list[Service]]:
-    """Put together what the services of `asked` make of the current host, `name`; and those that it gets.
+    """Return the desired state of the current host, `name`, for the requested services, and the services that it gets.
 
-    :raises InvalidError: the inventory can't work.
+    :raises InvalidError: the inventory is invalid.
     """
     overrides = inventory.overrides()
     placed = inventory.carried(catalogue)
     inbound = flows.inbound(catalogue, inventory, placed, overrides)
-    read, there = {flow.service for flow in inbound}, {*inventory.groups_with_hosts()}
+    with_inbound_flows, populated_groups = {flow.service for flow in inbound}, {*inventory.groups_with_hosts()}
     services = [
         service
         for service in placed
         if service.name in asked
         if is_known_by_files(service)
-        # Figures without a reader: not set up.
-        if not (service.everywhere and service.metrics and not service.beside) or service.name in read
-        if service.concerns(there)
+        # An exporter that nothing scrapes is not deployed.
+        if not (service.everywhere and service.metrics and not service.beside) or service.name in with_inbound_flows
+        if service.concerns(populated_groups)
     ]
     site = {host["address"]: host["name"] for host in inventory.hosts("site", catalogue)}
     accepted = {(flow.protocol, flow.port) for flow in inbound}
@@ -91,8 +91,8 @@ def wanted(
         (flow["protocol"], port) for flow in inventory.setting("base_firewall_flows", []) for port in _ports(flow)
     }
     pods = any("pods" in flow.sources for service in services for flow in service.flows)
-    own = "/etc/resolv.conf"
-    site_wants = Wanted(
+    resolv_conf = "/etc/resolv.conf"
+    desired = Wanted(
         name=name,
         address=next((address for address, host in site.items() if host == name), ""),
         titles={service.name: service.title for service in services},
@@ -105,7 +105,7 @@ def wanted(
             )
             for service in services
             for port in service.ports.values()
-            if port.protocol != "ip" and not port.kept and (not port.beside or there & {*port.beside})
+            if port.protocol != "ip" and not port.kept and (not port.beside or populated_groups & {*port.beside})
         ],
         site=site,
         files={path: service.name for service in services for path in bundle_request.discover(service.directory)},
@@ -120,13 +120,14 @@ def wanted(
         firewall=truth(inventory.setting("base_firewall", True)),
         root=str(inventory.setting("base_ssh_root", "no")) == "prohibit-password",
         pods=pods,
-        resolves=pods and own in inventory.setting_of("kubernetes_content", "kubernetes_content_dns_forward", own),
+        resolves=pods
+        and resolv_conf in inventory.setting_of("kubernetes_content", "kubernetes_content_dns_forward", resolv_conf),
     )
-    return site_wants, services
+    return desired, services
 
 
 def _ports(flow: Mapping[str, Any]) -> Iterator[int]:
-    """Return the ports of a flow as nftables reads them: 80, 8000-8010 or { 80, 443 }."""
+    """Return the ports of a flow in nftables syntax: 80, 8000-8010 or { 80, 443 }."""
     for first, last in re.findall(r"(\d+)(?:\s*-\s*(\d+))?", str(flow.get("port", ""))):
         yield from range(int(first), int(last or first) + 1)
 
@@ -134,7 +135,7 @@ def _ports(flow: Mapping[str, Any]) -> Iterator[int]:
 def request(
     services: Sequence[Service], files: Mapping[str, str], variables: Mapping[str, Any], templar: Any, loader: Any
 ) -> dict[str, Any]:
-    """Return what the module looks for: {service: {data, files, requires}}. files: those of `Wanted`."""
+    """Return the module request: {service: {data, files, requires}}. files: as in `DesiredState`."""
     return {
         service.name: {
             "data": list(service.data),
@@ -146,28 +147,28 @@ def request(
 
 
 def is_known_by_files(service: Service) -> bool:
-    """Tell whether a host can say that a service is ours there: by the bundle that its role applies.
+    """Return whether the service's role applies a bundle, by which a host recognizes the service as managed.
 
-    Of another one nobody could tell whether the program that runs there is the site's own.
+    Without a bundle, there is no way to determine whether a running process belongs to the site.
     """
     return mentions(service, "holdfast.platform.bundle:")
 
 
-def mentions(service: Service, words: str) -> bool:
-    """Tell whether tasks of a role, or their variables, contain these words."""
+def mentions(service: Service, text: str) -> bool:
+    """Return whether a role's tasks or vars files contain a string."""
     files = (path for part in ("tasks", "vars") for path in (service.directory / part).rglob("*.yml"))
-    return any(words in path.read_text(encoding="utf-8") for path in files)
+    return any(text in path.read_text(encoding="utf-8") for path in files)
 
 
 def peers(site: Mapping[str, str], name: str) -> list[str]:
-    """Return an address of another host in each network of 256: routes hardly tell more apart."""
-    found: dict[Any, str] = {}
+    """Return the address of one other host per /24 (IPv6: /64) network. Routes are rarely more specific."""
+    by_network: dict[Any, str] = {}
     for address in sorted(address for address, host in site.items() if host != name):
-        found.setdefault(ip_network((address, 24 if "." in address else 64), strict=False), address)
-    return list(found.values())
+        by_network.setdefault(ip_network((address, 24 if "." in address else 64), strict=False), address)
+    return list(by_network.values())
 
 
 def _requires(service: Service, variables: Mapping[str, Any], templar: Any, loader: Any) -> dict[str, Any]:
-    """Return what a role wants of its hosts, `__<service>_requires`, as the role itself would read it; ports apart."""
-    found = role_variables.read(service, "requires", variables, templar, loader, without=("ports", "unit"))
-    return dict(found or {})
+    """Return a role's host requirements, `__<service>_requires`, as the role would evaluate them, without the ports."""
+    requirements = role_variables.read(service, "requires", variables, templar, loader, without=("ports", "unit"))
+    return dict(requirements or {})

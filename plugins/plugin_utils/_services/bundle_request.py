@@ -2,9 +2,9 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""What a bundle consists of: the files of a role's tree and the settings of the task, put together.
+"""Assemble a bundle from a role's file trees and the task's settings.
 
-Pure but for `discover`, which lists the tree. Rendering is the action's.
+All functions are pure except `discover`, which lists the trees. The action plugin does the rendering.
 """
 
 from __future__ import annotations
@@ -31,12 +31,12 @@ MODE = re.compile(r"[0-7]{3,4}")
 
 
 class BundleError(ValueError):
-    """A setting of the bundle is wrong; the message names it, what is wrong and what would be right."""
+    """A bundle setting is invalid. The message names the setting, the problem and the expected value."""
 
 
 @dataclass(frozen=True)
 class Source:
-    """Where the content of one file comes from: exactly one of template, file (paths on the controller), or data."""
+    """The source of a file's content: exactly one of template or file (paths on the controller), or data."""
 
     template: Path | None = None
     file: Path | None = None
@@ -45,19 +45,19 @@ class Source:
 
 @dataclass(frozen=True)
 class Entry:
-    """One file of the bundle: its source and what the host is told of it."""
+    """A file of the bundle: its source and the attributes that are sent to the host."""
 
     source: Source
     want: dict[str, Any]
 
 
 def discover(root: Path) -> dict[str, Source]:
-    """{path on the host: source} of `templates/` and `files/` under a root.
+    """Return {path on the host: source} for `templates/` and `files/` under a root.
 
-    A name that starts with an underscore, at any depth, is not a file of the host: macros and parts that templates
-    include. Raises BundleError when two sources have one path.
+    Names that start with an underscore, at any depth, are macros or template includes and are not installed. Raises
+    BundleError if two sources map to the same path.
     """
-    found: dict[str, Source] = {}
+    discovered: dict[str, Source] = {}
     for kind in ("templates", "files"):
         tree = root / kind
         for directory, directories, names in os.walk(tree, followlinks=True):
@@ -70,11 +70,11 @@ def discover(root: Path) -> dict[str, Source]:
                 source = Source(template=path) if kind == "templates" else Source(file=path)
                 if kind == "templates":
                     target = target.removesuffix(".j2")
-                if target in found:
-                    other = found[target]
+                if target in discovered:
+                    other = discovered[target]
                     raise BundleError(f"{target} has two sources, {other.template or other.file} and {path}: keep one.")
-                found[target] = source
-    return found
+                discovered[target] = source
+    return discovered
 
 
 def assemble(
@@ -83,18 +83,18 @@ def assemble(
     files: Mapping[str, Mapping[str, Any] | None],
     root: Path,
 ) -> dict[str, Entry]:
-    """Put the tree and the settings together: {path: entry}, sorted by path.
+    """Combine the discovered files and the settings into {path: entry}, sorted by path.
 
-    Defaults give way to patterns in the order in which they are written, those to the path itself. Raises BundleError.
+    Patterns override the defaults in the order written, and an exact path overrides patterns. Raises BundleError.
     """
     base = {**DEFAULTS, **_checked("defaults", defaults, COMMON_KEYS)}
     exact, patterns = _sort_keys(found, files)
     entries = {}
     for path in sorted({*found, *exact}):
         settings = dict(base)
-        for pattern, given in patterns.items():
+        for pattern, overrides in patterns.items():
             if fnmatch.fnmatchcase(path, pattern):
-                settings.update(given)
+                settings.update(overrides)
         settings.update(exact.get(path, {}))
         if not _truth(f"files[{path}].when", settings.pop("when", True)):
             continue
@@ -104,7 +104,7 @@ def assemble(
 
 
 def directories(declared: Mapping[str, Mapping[str, Any] | None]) -> dict[str, dict[str, Any]]:
-    """{path: want} of the declared directories. Raises BundleError."""
+    """Return {path: attributes} for the declared directories. Raises BundleError."""
     result = {}
     for path in sorted(declared):
         settings = _checked(f"directories[{path}]", declared[path] or {}, COMMON_KEYS)
@@ -113,121 +113,123 @@ def directories(declared: Mapping[str, Mapping[str, Any] | None]) -> dict[str, d
 
 
 def commands(option: str, value: Iterable[Any]) -> list[list[str]]:
-    """Argument lists, each a list of words. Raises BundleError."""
+    """Validate and return a list of commands, each a list of arguments. Raises BundleError."""
     result = []
     for number, argv in enumerate(value):
         if not isinstance(argv, (list, tuple)) or not argv:
             raise BundleError(
-                f"{option}[{number}] is {argv!r}; it has to be a list of words, for example [nft, -c, -f, /etc/x.nft]."
+                f"{option}[{number}] is {argv!r}; it must be a list of arguments, such as [nft, -c, -f, /etc/x.nft]."
             )
         result.append([str(word) for word in argv])
     return result
 
 
 def name(value: str) -> str:
-    """A bundle's name. Raises BundleError."""
+    """Validate and return a bundle name. Raises BundleError."""
     if not NAME.fullmatch(value):
-        raise BundleError(f"name is {value!r}; it has to be lower-case letters, digits, - and _, at most 64 of them.")
+        raise BundleError(f"name is {value!r}; it must consist of at most 64 lowercase letters, digits, - and _.")
     return value
 
 
 def check_limits(options: Mapping[str, Any]) -> None:
-    """Options that need each other, and numbers that make sense. Raises BundleError."""
+    """Validate option dependencies and numeric ranges. Raises BundleError."""
     if options["keep"] < 1:
-        raise BundleError(f"keep is {options['keep']}; at least 1 generation has to be kept.")
+        raise BundleError(f"keep is {options['keep']}; at least 1 generation must be kept.")
     if options["confirm_within"] is not None and not 5 <= options["confirm_within"] <= 3600:
-        raise BundleError(f"confirm_within is {options['confirm_within']}; it has to be 5 to 3600 seconds.")
+        raise BundleError(f"confirm_within is {options['confirm_within']}; it must be between 5 and 3600 seconds.")
     if options["activate"] and options["confirm_within"] is None:
-        raise BundleError("activate is given without confirm_within; a unit is reloaded by effect and member instead.")
+        raise BundleError("activate requires confirm_within; to reload a unit, use effect and member instead.")
     if options["generation"] is not None and options["state"] != "rolled_back":
-        raise BundleError("generation is given without state: rolled_back.")
+        raise BundleError("generation requires state: rolled_back.")
 
 
 def want(path: str, settings: Mapping[str, Any]) -> dict[str, Any]:
-    """What the host is told of one path: owner, group, mode (as a number), unit, effect. Raises BundleError."""
+    """Return a path's attributes for the host: owner, group, mode (numeric), unit and effect. Raises BundleError."""
     mode = settings["mode"]
     if not isinstance(mode, str) or not MODE.fullmatch(mode):
-        raise BundleError(f"{path}: mode is {mode!r}; it has to be a quoted octal number such as '0640'.")
+        raise BundleError(f"{path}: mode is {mode!r}; it must be a quoted octal number such as '0640'.")
     unit = settings["unit"] or None
     effect = settings.get("effect") or ("restart" if unit else "none")
     if effect not in EFFECTS:
-        raise BundleError(f"{path}: effect is {effect!r}; it has to be one of {', '.join(EFFECTS)}.")
+        raise BundleError(f"{path}: effect is {effect!r}; it must be one of {', '.join(EFFECTS)}.")
     if effect != "none" and not unit:
-        raise BundleError(f"{path}: effect is {effect} but unit is not given; name the unit to {effect}.")
+        raise BundleError(f"{path}: effect is {effect} but unit is not set; specify the unit to {effect}.")
     owner, group = (str(settings[key]) for key in ("owner", "group"))
     return {"owner": owner, "group": group, "mode": int(mode, 8), "unit": unit, "effect": effect}
 
 
 def _sort_keys(
-    found: Mapping[str, Source], files: Mapping[str, Mapping[str, Any] | None]
+    discovered: Mapping[str, Source], files: Mapping[str, Mapping[str, Any] | None]
 ) -> tuple[dict[str, dict[str, Any]], dict[str, dict[str, Any]]]:
-    """Settings of exact paths and of patterns. A key with * ? [ is a pattern unless a source has just that path."""
+    """Split the settings into exact paths and patterns. A key with * ? [ is a pattern unless a source has that path."""
     exact: dict[str, dict[str, Any]] = {}
     patterns: dict[str, dict[str, Any]] = {}
-    for key, given in files.items():
-        settings = _checked(f"files[{key}]", given or {}, FILE_KEYS)
-        if key in found or not re.search(r"[*?\[]", key):
+    for key, declared in files.items():
+        settings = _checked(f"files[{key}]", declared or {}, FILE_KEYS)
+        if key in discovered or not re.search(r"[*?\[]", key):
             path = _host_path("files", key)
-            makes = {"content", "base64", "template"} & set(settings)
-            if path not in found and not makes and _truth(f"files[{key}].when", settings.get("when", True)):
+            source_keys = {"content", "base64", "template"} & set(settings)
+            if path not in discovered and not source_keys and _truth(f"files[{key}].when", settings.get("when", True)):
                 raise BundleError(
-                    f"files[{key}]: there is no template or file with this path{_nearest(key, found)}, "
-                    "and neither content, base64 nor template is given."
+                    f"files[{key}]: there is no template or file with this path{_nearest(key, discovered)}, "
+                    "and none of content, base64 and template is set."
                 )
             exact[path] = settings
         else:
             if {"content", "base64", "template"} & set(settings):
-                raise BundleError(f"files[{key}]: a pattern can't give content; name the path.")
+                raise BundleError(f"files[{key}]: a pattern cannot define content; use an exact path.")
             patterns[key] = settings
     for pattern in patterns:
-        if not any(fnmatch.fnmatchcase(path, pattern) for path in {*found, *exact}):
+        if not any(fnmatch.fnmatchcase(path, pattern) for path in {*discovered, *exact}):
             raise BundleError(f"files[{pattern}]: the pattern matches no file of the bundle.")
     return exact, patterns
 
 
-def _source(path: str, settings: Mapping[str, Any], found: Source | None, root: Path) -> Source:
-    given = [key for key in ("content", "base64", "template") if settings.get(key) is not None]
-    if len(given) > 1:
-        raise BundleError(f"files[{path}]: {' and '.join(given)} exclude each other.")
-    if not given:
-        if found is None:
-            raise BundleError(f"files[{path}]: content is empty; give a text.")
-        return found
-    value = settings[given[0]]
-    if given[0] == "template":
+def _source(path: str, settings: Mapping[str, Any], discovered: Source | None, root: Path) -> Source:
+    source_keys = [key for key in ("content", "base64", "template") if settings.get(key) is not None]
+    if len(source_keys) > 1:
+        raise BundleError(f"files[{path}]: {' and '.join(source_keys)} are mutually exclusive.")
+    if not source_keys:
+        if discovered is None:
+            raise BundleError(f"files[{path}]: content is empty; provide a string.")
+        return discovered
+    value = settings[source_keys[0]]
+    if source_keys[0] == "template":
         template = root / "templates" / str(value)
         if not template.is_file():
             raise BundleError(f"files[{path}]: template {value} is not in {root / 'templates'}.")
         return Source(template=template)
-    if given[0] == "content":
+    if source_keys[0] == "content":
         if not isinstance(value, str):
-            raise BundleError(f"files[{path}]: content is a {type(value).__name__}; it has to be text (use a filter).")
+            raise BundleError(
+                f"files[{path}]: content is a {type(value).__name__}; it must be a string (use a filter)."
+            )
         return Source(data=value.encode())
     try:
         return Source(data=base64.b64decode(str(value), validate=True))
     except binascii.Error as error:
-        raise BundleError(f"files[{path}]: base64 can't be decoded: {error}.") from error
+        raise BundleError(f"files[{path}]: base64 cannot be decoded: {error}.") from error
 
 
-def _checked(where: str, settings: Mapping[str, Any], known: Iterable[str]) -> dict[str, Any]:
+def _checked(where: str, settings: Mapping[str, Any], valid: Iterable[str]) -> dict[str, Any]:
     if not isinstance(settings, Mapping):
-        raise BundleError(f"{where} has to be a mapping, not {settings!r}.")
+        raise BundleError(f"{where} must be a mapping, not {settings!r}.")
     for key in settings:
-        if key not in known:
-            raise BundleError(f"{where}: {key} is not known{_nearest(key, known)}; known are {', '.join(known)}.")
+        if key not in valid:
+            raise BundleError(f"{where}: unknown key {key}{_nearest(key, valid)}; valid keys are {', '.join(valid)}.")
     return dict(settings)
 
 
 def _host_path(where: str, path: str) -> str:
     if not path.startswith("/") or posixpath.normpath(path) != path or path == "/":
         raise BundleError(
-            f"{where}[{path}]: it has to be an absolute path without . and .. and without a slash at the end."
+            f"{where}[{path}]: the path must be absolute, without . or .. components and without a trailing slash."
         )
     return path
 
 
-def _nearest(key: str, known: Iterable[str]) -> str:
-    close = difflib.get_close_matches(str(key), list(known), 1)
+def _nearest(key: str, valid: Iterable[str]) -> str:
+    close = difflib.get_close_matches(str(key), list(valid), 1)
     return f" (did you mean {close[0]}?)" if close else ""
 
 
@@ -236,5 +238,5 @@ def _truth(where: str, value: Any) -> bool:
         return value
     text = str(value).lower()
     if text not in ("true", "false", "yes", "no"):
-        raise BundleError(f"{where} is {value!r}; it has to be true or false.")
+        raise BundleError(f"{where} is {value!r}; it must be true or false.")
     return text in ("true", "yes")

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Through which hosts others are reached by SSH: from its arguments, and from what ssh itself makes of them."""
+"""Detect SSH jump hosts from ssh arguments and from the effective ssh configuration."""
 
 from __future__ import annotations
 
@@ -15,9 +15,9 @@ _PROXY = re.compile(r"(?:^|\s)-J|proxy(?:jump|command)", re.IGNORECASE)
 
 
 def named(text: str) -> set[str]:
-    """What may be a host on the way, in arguments or a setting of ssh: any word, when they name a proxy at all.
+    """Return every word in ssh arguments or a setting that could be a jump host, if the text configures a proxy.
 
-    A proxy's command is anybody's own, so nothing is made of it: who asks holds the words against the hosts there are.
+    A ProxyCommand can be any command, so it is not parsed. The caller matches the words against the site's hosts.
     """
     if not _PROXY.search(text):
         return set()
@@ -27,23 +27,23 @@ def named(text: str) -> set[str]:
 
 
 def way(connections: Iterable[Sequence[str]], ask: Callable[[Sequence[str]], str]) -> set[str]:
-    """The names and addresses that connections lead through, those before a jump host too.
+    """Return the names and addresses that the connections pass through, including chained jump hosts.
 
-    connections: arguments of ssh, the destination last. ask: what `ssh -G` prints for them.
+    connections: ssh command lines, with the destination last. ask: returns the `ssh -G` output for a command line.
     """
-    found: set[str] = set()
-    asked = list(connections)
+    hops: set[str] = set()
+    pending = list(connections)
     with ThreadPoolExecutor(8) as pool:
-        while asked:
-            lines = [line for said in pool.map(ask, asked) for line in said.splitlines()]
-            new = {host for line in lines for host in named(line)} - found
-            if found:  # what the files of ssh call a jump host may be an alias
-                new |= {line.split()[1] for line in lines if line.startswith("hostname ")} - found
-            found |= new
-            asked = [["ssh", host] for host in new]
-    return found
+        while pending:
+            lines = [line for output in pool.map(ask, pending) for line in output.splitlines()]
+            new = {host for line in lines for host in named(line)} - hops
+            if hops:  # a jump host name may be an alias in the ssh configuration
+                new |= {line.split()[1] for line in lines if line.startswith("hostname ")} - hops
+            hops |= new
+            pending = [["ssh", host] for host in new]
+    return hops
 
 
 def effective(argv: Sequence[str]) -> str:
-    """What ssh makes of arguments and its files; nothing is connected."""
+    """Return the effective ssh configuration for a command line, without connecting."""
     return subprocess.run([*argv[:-1], "-G", argv[-1]], capture_output=True, text=True, check=False).stdout

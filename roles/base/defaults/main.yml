@@ -1,49 +1,49 @@
 ---
 # Names
 # -----
-# Domain of the hosts. A site file sets it for the whole site.
+# DNS domain of the hosts. A site file sets it for the whole site.
 base_domain: "{{ site_domain | default('internal') }}"
 
-# Further lines of /etc/hosts, an address and its names each. The hosts of the site are there by themselves, and so are the names under
-# which the catalogue's certificates let a service be called.
+# Additional /etc/hosts entries, as a mapping of address to names. The site's hosts, and the service names in the catalog's certificates,
+# are added automatically.
 base_hosts: {}
 
 # Package repositories
 # --------------------
-# Repositories beside the distribution's own, by name, with `uris`, `suites`, `components` and `key` each. The key is the repository's
-# armored public key, or the path of a keyring on the host. Vendors' repositories, or a site's mirror of them.
+# Additional apt repositories by name, such as vendor repositories or the site's mirrors of them. Each has `uris`, `suites`, `components`
+# and `key`. The key is the repository's ASCII-armored public key, or the path of a keyring on the host.
 base_repositories: {}
 
 # Users
 # -----
-# People who administer the hosts: a name with `keys` (SSH public keys) and `sudo` (true or false, default true) each. A person who is
-# taken out of the list can't log in any more, whatever keys are in the home directory; the account and its files stay.
+# Host administrators by user name, each with `keys` (SSH public keys) and `sudo` (boolean, default true). A user who is removed from the
+# list can no longer log in, regardless of the keys in the home directory. The account and its files are kept.
 base_users: {}
 
-# User that the run logs in as with the site's own key, the secret base/deploy_key; and the file on the controller that holds this key, the
-# one that `ansible_ssh_private_key_file` names. Empty: people manage the keys of the user of the run.
+# User that the controller logs in as with the site's deploy key, the secret base/deploy_key. Leave empty to manage that user's keys yourself.
 base_deploy_user: ""
+# Path on the controller for the private key of `base_deploy_user`, the same as `ansible_ssh_private_key_file`.
 base_deploy_key_file: ""
 
 # Time
 # ----
-# Time servers. Empty: the host keeps the time of its hypervisor or machine.
+# NTP servers. If empty, the host uses the time of its hypervisor or hardware clock.
 base_time_servers: [0.debian.pool.ntp.org, 1.debian.pool.ntp.org, 2.debian.pool.ntp.org, 3.debian.pool.ntp.org]
 
-# Whether the clock is the host's own to set. A container's is its machine's: the time daemon then only watches it.
+# Whether the host can set its own clock. Disable this in containers, which share the machine's clock; chrony then only monitors it.
 base_time_own_clock: true
 
 # Kernel
 # ------
-# Settings of the host's network stack (net.*).
+# Network sysctl settings (net.*).
 base_sysctl_network:
   net.core.somaxconn: 4096
-  # By `*`: interfaces that have an address already don't follow `default`.
+  # Use `*`, because interfaces that already have an address do not follow `default`.
   net.ipv4.conf.*.accept_redirects: 0
   net.ipv4.conf.all.accept_source_route: 0
   net.ipv4.conf.all.log_martians: 1
   net.ipv4.conf.*.secure_redirects: 0
-  # A sender has to be reachable, by whichever way. From the next boot on, and not by `*`: network plugins have their own for their interfaces.
+  # Loose mode: the source must be reachable by any route. Applies from the next boot. No `*`, because CNI plugins configure their own interfaces.
   net.ipv4.conf.default.rp_filter: 2
   net.ipv4.conf.*.send_redirects: 0
   net.ipv4.icmp_echo_ignore_broadcasts: 1
@@ -51,11 +51,11 @@ base_sysctl_network:
   net.ipv4.tcp_keepalive_time: 60
   net.ipv4.tcp_keepalive_intvl: 10
   net.ipv4.tcp_keepalive_probes: 6
-  # Whom nobody hears any more is given up after 13 s, not after minutes. Elasticsearch's documentation wants it, and all clusters gain by it.
+  # Drop connections to an unresponsive peer after 13 s instead of minutes. Elasticsearch recommends this, and all clusters benefit.
   net.ipv4.tcp_retries2: 5
   net.ipv6.conf.*.accept_redirects: 0
 
-# Settings that belong to the whole machine (vm.*, kernel.*, fs.*). Empty where a host shares its kernel with others.
+# Machine-wide sysctl settings (vm.*, kernel.*, fs.*). Leave empty on hosts that share a kernel.
 base_sysctl_machine:
   vm.swappiness: 1
   vm.max_map_count: 1048576
@@ -72,64 +72,66 @@ base_sysctl_machine:
 
 # SSH
 # ---
-# Whether root may log in: `no` or `prohibit-password`. The user of the run has to be somebody who may.
+# Whether root can log in over SSH: `no` or `prohibit-password` (keys only). A run that logs in as root requires `prohibit-password`.
 base_ssh_root: "no"
 
-# Whether accounts that `base_users` does not name may log in as well: an image's own, or those of other programs. The user of the run always may.
+# Whether accounts that are not in `base_users`, such as image or application accounts, can also log in. The run's login user always can.
 base_ssh_others: true
 
-# Whether others may be reached through this host: `ssh -J`, and tunnels to their ports. By default that is so for hosts that the inventory
-# names as jump hosts, in `ansible_ssh_common_args` and its like.
+# Whether to allow SSH forwarding (`ssh -J` and tunnels) through this host. Enabled by default on hosts that the inventory uses as jump
+# hosts, in `ansible_ssh_common_args` or a similar variable.
 base_ssh_forwarding: "{{ inventory_hostname in __base_jump_hosts | default([]) }}"
 
-# Files on the controller beside those that its SSH reads, in which lines with the hosts' keys are kept up while these are rotated: one
-# that a team shares, or /etc/ssh/ssh_known_hosts. They have to be there.
+# Additional known_hosts files on the controller to update when host keys are rotated, such as a shared team file or
+# /etc/ssh/ssh_known_hosts. The files must exist. The files that the controller's SSH client reads are always updated.
 base_known_hosts: []
 
-# How many keys somebody may offer at a login. An agent offers all that it has, and the right one may be the last.
+# Maximum number of keys that a client can offer per login. An SSH agent offers all its keys, and the right one may be the last.
 base_ssh_tries: 6
 
-# Seconds in which the controller has to get in by a fresh connection after a change of sshd or the firewall; otherwise the host goes back.
+# Seconds within which the controller must open a new connection after an sshd or firewall change. Otherwise the host rolls back the change.
 base_confirm_within: 60
 
 # Journal
 # -------
-# Most disk space of the journal, and how long it is kept.
+# Maximum disk space for the journal.
 base_journal_size: 1G
+# Retention period of the journal.
 base_journal_time: 1month
 
 # Audit
 # -----
-# Whether auditd runs. Not in containers: the kernel has one audit socket, and it belongs to the machine.
+# Whether to run auditd. Disable this in containers, because the kernel's single audit socket belongs to the machine.
 base_audit: true
 
 # Security updates
 # ----------------
-# Whether the distribution's security updates are installed every day. Services are never restarted by an update:
-# the packages of clustered services are left out (the catalogue names them), everything else is only listed by needrestart.
+# Whether to install the distribution's security updates daily. Updates never restart services. The packages of clustered services, as
+# listed in the catalog, are excluded. For all other packages, needrestart only lists the outdated processes.
 base_updates: true
 
-# Further packages that the updates leave out, as regular expressions.
+# Additional packages to exclude from automatic updates, as regular expressions.
 base_updates_excluded: []
 
 # Firewall
 # --------
-# Whether everything that no service declares is dropped. The rules come from the catalogue and the inventory.
+# Whether to drop all inbound traffic that no service declares. The rules are generated from the catalog and the inventory.
 base_firewall: true
 
-# Further flows into a host: `port`, `protocol` (tcp, udp, or ip for one without ports) and `sources` (addresses or networks) each.
+# Additional inbound flows, each with `port`, `protocol` (tcp, udp, or ip for a protocol without ports) and `sources` (addresses or networks).
 base_firewall_flows: []
 
 # Certificates
 # ------------
-# Certificates of the site's root authority; they lie on every host as /etc/holdfast/ca.crt, for clients to verify services with. One, or
-# two while the authority is rotated.
+# The site's root CA certificate, or two certificates during a CA rotation. Installed on every host as /etc/holdfast/ca.crt, so that
+# clients can verify services.
 base_ca: "{{ lookup('holdfast.platform.trusted_roots') }}"
 
 # Rotation
 # --------
-# Phase that the verb `rotate` carries out; playbooks/rotate.yml sets it.
+# Phase that the `rotate` entry point runs. Set by playbooks/rotate.yml.
 base_rotation_phase: "{{ rotation_phase | default('added') }}"
 
-# Whether the controller that is at work on one is known to be dead; `holdfast rotate SECRET -e rotate_take_over=true` sets it.
+# Whether to break the rotation lock because the controller that holds it is known to be dead. Set by
+# `holdfast rotate SECRET -e rotate_take_over=true`.
 base_rotation_take_over: "{{ rotate_take_over | default(false) }}"

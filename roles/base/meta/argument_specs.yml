@@ -1,44 +1,42 @@
 ---
 argument_specs:
   main:
-    short_description: Lay the foundation of a host
-    description: The variables of defaults/main.yml, with their types.
+    short_description: Apply the base configuration to a host
+    description: The variables in defaults/main.yml, with their types.
     options:
       base_domain:
-        description: Domain of the hosts. A site file sets it for the whole site.
+        description: DNS domain of the hosts. A site file sets it for the whole site.
         type: str
         default: site_domain | default('internal')
       base_hosts:
-        description: Further lines of /etc/hosts, an address and its names each. The site's hosts, and the names of its services,
-          are there by themselves.
+        description: Additional /etc/hosts entries, as a mapping of address to names. The site's hosts, and the service names in
+          the catalog's certificates, are added automatically.
         type: dict
         default: {}
       base_repositories:
-        description: Repositories beside the distribution's own, by name, with uris, suites, components and key each. The
-          key is the repository's armored public key, or the path of a keyring on the host. Vendors' repositories, or a site's
-          mirror of them.
+        description: Additional apt repositories by name, such as vendor repositories or the site's mirrors of them. Each has uris,
+          suites, components and key. The key is the repository's ASCII-armored public key, or the path of a keyring on the host.
         type: dict
         default: {}
       base_users:
-        description: 'People who administer the hosts: a name with keys (SSH public keys) and sudo (true or false, default
-          true) each. A person who is taken out of the list can''t log in any more, whatever keys are in the home directory;
-          the account and its files stay.'
+        description: Host administrators by user name, each with keys (SSH public keys) and sudo (boolean, default true). A user
+          who is removed from the list can no longer log in, regardless of the keys in the home directory. The account and its
+          files are kept.
         type: dict
         no_log: false
         default: {}
       base_deploy_user:
-        description: User that runs log in as, when their key is the secret base/deploy_key. Empty when people manage that
-          user's keys.
+        description: User that the controller logs in as with the site's deploy key, the secret base/deploy_key. Leave empty to
+          manage that user's keys yourself.
         type: str
         default: ''
       base_deploy_key_file:
-        description: File on the controller for the private key of base_deploy_user, the one that ansible_ssh_private_key_file
-          names.
+        description: Path on the controller for the private key of base_deploy_user, the same as ansible_ssh_private_key_file.
         type: path
         no_log: false
         default: ''
       base_time_servers:
-        description: 'Time servers. Empty: the host keeps the time of its hypervisor or machine.'
+        description: NTP servers. If empty, the host uses the time of its hypervisor or hardware clock.
         type: list
         elements: str
         default:
@@ -47,11 +45,12 @@ argument_specs:
           - 2.debian.pool.ntp.org
           - 3.debian.pool.ntp.org
       base_time_own_clock:
-        description: Whether the host may set its clock. A container may not, as the clock is its machine's.
+        description: Whether the host can set its own clock. Disable this in containers, which share the machine's clock; chrony
+          then only monitors it.
         type: bool
         default: true
       base_sysctl_network:
-        description: Settings of the host's network stack (net.*).
+        description: Network sysctl settings (net.*).
         type: dict
         default:
           net.core.somaxconn: 4096
@@ -69,8 +68,7 @@ argument_specs:
           net.ipv4.tcp_retries2: 5
           net.ipv6.conf.*.accept_redirects: 0
       base_sysctl_machine:
-        description: Settings that belong to the whole machine (vm.*, kernel.*, fs.*). Empty where a host shares its kernel
-          with others.
+        description: Machine-wide sysctl settings (vm.*, kernel.*, fs.*). Leave empty on hosts that share a kernel.
         type: dict
         default:
           vm.swappiness: 1
@@ -86,79 +84,80 @@ argument_specs:
           fs.suid_dumpable: 0
           fs.inotify.max_user_instances: 8192
       base_ssh_root:
-        description: Whether root may log in by SSH, no or prohibit-password (with a key). A run that logs in as root needs
-          the latter.
+        description: 'Whether root can log in over SSH: no or prohibit-password (keys only). A run that logs in as root requires
+          prohibit-password.'
         type: str
         choices:
           - 'no'
           - prohibit-password
         default: 'no'
       base_ssh_others:
-        description: 'Whether accounts that base_users does not name may log in as well: an image''s own, or those of other
-          programs. The user of the run always may.'
+        description: Whether accounts that are not in base_users, such as image or application accounts, can also log in. The run's
+          login user always can.
         type: bool
         default: true
       base_ssh_forwarding:
-        description: 'Whether others may be reached through this host: `ssh -J`, and tunnels to their ports. By default that
-          is so for hosts that the inventory names as jump hosts, in `ansible_ssh_common_args` and its like.'
+        description: Whether to allow SSH forwarding (`ssh -J` and tunnels) through this host. Enabled by default on hosts that the
+          inventory uses as jump hosts, in `ansible_ssh_common_args` or a similar variable.
         type: bool
         default: false
       base_known_hosts:
-        description: Further known_hosts files on the controller that are kept up to date when the hosts' keys change. Those
-          that its SSH reads always are.
+        description: Additional known_hosts files on the controller to update when host keys are rotated, such as a shared team file
+          or /etc/ssh/ssh_known_hosts. The files must exist. The files that the controller's SSH client reads are always updated.
         type: list
         elements: path
         default: []
       base_ssh_tries:
-        description: How many keys somebody may offer at a login. An agent offers all that it has, and the right one may be
-          the last.
+        description: Maximum number of keys that a client can offer per login. An SSH agent offers all its keys, and the right one
+          may be the last.
         type: int
         default: 6
       base_confirm_within:
-        description: Seconds within which the controller has to log in again after a change of sshd or the firewall. If it
-          can't, the host takes the change back.
+        description: Seconds within which the controller must open a new connection after an sshd or firewall change. Otherwise
+          the host rolls back the change.
         type: int
         default: 60
       base_journal_size:
-        description: Disk space that the journal may take.
+        description: Maximum disk space for the journal.
         type: bytes
         default: 1G
       base_journal_time:
-        description: How long the journal is kept.
+        description: Retention period of the journal.
         type: str
         default: 1month
       base_audit:
-        description: 'Whether auditd runs. Not in containers: the kernel has one audit socket, and it belongs to the machine.'
+        description: Whether to run auditd. Disable this in containers, because the kernel's single audit socket belongs to the machine.
         type: bool
         default: true
       base_updates:
-        description: 'Whether the distribution''s security updates are installed every day. Services are never restarted by
-          an update: the packages of clustered services are left out (the catalogue names them), everything else is only listed
-          by needrestart.'
+        description: Whether to install the distribution's security updates daily. Updates never restart services. The packages
+          of clustered services, as listed in the catalog, are excluded. For all other packages, needrestart only lists the outdated
+          processes.
         type: bool
         default: true
       base_updates_excluded:
-        description: Further packages that the updates leave out, as regular expressions.
+        description: Additional packages to exclude from automatic updates, as regular expressions.
         type: list
         elements: str
         default: []
       base_firewall:
-        description: Whether everything that no service declares is dropped. The rules come from the catalogue and the inventory.
+        description: Whether to drop all inbound traffic that no service declares. The rules are generated from the catalog and
+          the inventory.
         type: bool
         default: true
       base_firewall_flows:
-        description: 'Further flows into a host: port, protocol (tcp, udp, or ip for one without ports) and sources (addresses
-          or networks) each.'
+        description: Additional inbound flows, each with port, protocol (tcp, udp, or ip for a protocol without ports) and sources
+          (addresses or networks).
         type: list
         elements: dict
         default: []
       base_ca:
-        description: Certificates of the site's root authority; they lie on every host as /etc/holdfast/ca.crt, for clients
-          to verify services with. One, or two while the authority is rotated.
+        description: The site's root CA certificate, or two certificates during a CA rotation. Installed on every host as
+          /etc/holdfast/ca.crt, so that clients can verify services.
         type: str
         default: lookup('holdfast.platform.trusted_roots')
       base_rotation_phase:
-        description: Phase that the verb rotate carries out.
+        description: Phase that the rotate entry point runs. Set by playbooks/rotate.yml.
         type: str
         choices:
           - added
@@ -168,14 +167,15 @@ argument_specs:
           - retired
         default: added
       base_rotation_take_over:
-        description: Whether the controller that is at work on a rotation is known to be dead.
+        description: Whether to break the rotation lock because the controller that holds it is known to be dead. Set by
+          `holdfast rotate SECRET -e rotate_take_over=true`.
         type: bool
         default: false
   verify:
-    short_description: Check the foundation of a host
-    description: Reads only. Takes the variables of the entry point main.
+    short_description: Verify the base configuration of a host
+    description: Read-only. Takes the same variables as the main entry point.
     options: {}
   rotate:
-    short_description: The part of a host in rotations of the site's CA and of its own SSH keys
-    description: Takes the variables of the entry point main. One phase of a rotation; playbooks/rotate.yml says which.
+    short_description: Run a host's part of a rotation of the site's CA or of its SSH keys
+    description: Runs one rotation phase, selected by playbooks/rotate.yml. Takes the same variables as the main entry point.
     options: {}

@@ -1,5 +1,5 @@
 ---
-# What the rest of the house knows of a host's foundation.
+# Descriptor of the base host configuration.
 kind: stateless
 everywhere: true
 after: []
@@ -8,9 +8,9 @@ ports:
 flows:
   - {from: admin, to: ssh}
 secrets:
-  # No key, but the name of those that are in use: the keys are made on each host and stay there.
+  # Not a key, but the name of the key generation in use. The keys are generated on each host and never leave it.
   ssh_host_keys: {length: 16, alphabet: hex, rotation: dual}
-  # What the run logs in with, where a site wants that: base_deploy_user.
+  # The controller's login key, used if the site sets base_deploy_user.
   deploy_key: {kind: ssh_key, rotation: dual}
 inputs:
   base_users: {keys: lines, sudo: bool}

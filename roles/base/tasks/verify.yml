@@ -1,5 +1,5 @@
 ---
-- name: Check the host
+- name: Check the host's health
   holdfast.platform.host_health:
     units: "{{ __base_units + (['auditd.service'] if base_audit | bool else []) }}"
     failed_units: true
