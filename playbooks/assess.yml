@@ -1,17 +1,17 @@
 ---
-# Reads only, on hosts that have nothing of ours yet: what a first run would replace, close or found, what is in its way, and what to do.
-- name: Hosts as they are
-  hosts: "{{ groups['base'] | default(groups['all'], true) }}"      # other inventories of the run may bring others
+# Read-only, for hosts that Holdfast does not manage yet: what a first deployment would replace, close or bootstrap, what blocks it, and what to do.
+- name: Assess the hosts
+  hosts: "{{ groups['base'] | default(groups['all'], true) }}"      # the run's other inventories may add unrelated hosts
   strategy: linear
   gather_facts: false
   become: true
   tags: [always]
   tasks:
-    - name: Look at the host
+    - name: Inspect each host
       holdfast.platform.assess:
       register: assess_found
 
-    - name: Tell what was found
+    - name: Report the findings
       holdfast.platform.assess:
         state: told
         found: "{{ dict(ansible_play_hosts | zip(ansible_play_hosts | map('extract', hostvars, 'assess_found'))) }}"

@@ -1,4 +1,4 @@
 ---
-# A copy now, service by service: what the timers of the members do by themselves.
-- name: Every service that has the verb
+# Takes a backup of each service now. The members' timers take the same backups on a schedule.
+- name: Back up the services
   ansible.builtin.import_playbook: "{{ lookup('holdfast.platform.plays', 'backup') }}"

@@ -1,8 +1,8 @@
 ---
-# Read-only: the backups in each repository, with the window that can be restored. docs/operations/backup.md
+# Read-only: the backups in each repository, with their recovery windows. docs/operations/backup.md
 #   site_service: only these services, with each of their backups    site_result_file: write the result there as JSON
 - name: Backups
-  hosts: "{{ groups['base'] | default(groups['all'], true) }}"      # other inventories of the run may bring others
+  hosts: "{{ groups['base'] | default(groups['all'], true) }}"      # the run's other inventories may add unrelated hosts
   strategy: linear
   gather_facts: false
   become: true

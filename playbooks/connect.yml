@@ -1,9 +1,9 @@
 ---
-# Read-only, and contacts no host: the settings with which a client connects to a service. docs/operations/status.md
-#   site_service: the service    connect_user: whose login    connect_show_password=true: include the password
+# Read-only, and contacts no host: the client connection settings of a service. docs/operations/status.md
+#   site_service: the service    connect_user: the user    connect_show_password=true: include the password
 #   site_result_file: write the result there as JSON, and print nothing
 - name: Connection settings
-  hosts: "{{ groups['base'] | default(groups['all'], true) }}"      # other inventories of the run may bring others
+  hosts: "{{ groups['base'] | default(groups['all'], true) }}"      # the run's other inventories may add unrelated hosts
   strategy: linear
   gather_facts: false
   tags: [always]

@@ -1,14 +1,14 @@
 ---
-# Reads only: the panels of all services, with the figures of the last hours, as one page that needs nothing else.
-- name: Who has the figures
+# Read-only: the dashboards of all services, with the metrics of the last hours, as one self-contained HTML page.
+- name: Check the metrics source
   hosts: all
   strategy: linear
   gather_facts: false
   tasks:
-    - name: Make sure that there is a Prometheus
+    - name: Check that the site has Prometheus
       ansible.builtin.assert:
         that: groups['prometheus'] | default([]) | length > 0
-        fail_msg: this site has no Prometheus, which has the figures
+        fail_msg: this site has no Prometheus, so there are no metrics to show
         quiet: true
       run_once: true
 
@@ -19,8 +19,8 @@
   vars:
     dashboards_found: "{{ lookup('holdfast.platform.dashboards') }}"
   tasks:
-    # One that is down, or cut off, spoils nothing: each has all figures by itself.
-    - name: Ask for the figures
+    # A member that is down or partitioned does not matter, because each member has all metrics.
+    - name: Query the metrics
       holdfast.platform.prometheus_query:
         url: "{{ own | holdfast.platform.endpoints(lookup('holdfast.platform.port', 'prometheus', 'web')) | first }}"
         user: "{{ lookup('holdfast.platform.user', 'prometheus/web', 'admin') }}"
@@ -35,7 +35,7 @@
       failed_when: false
       ignore_unreachable: true
 
-    - name: Write the page
+    - name: Write the dashboard page
       ansible.builtin.copy:
         content: >-
           {{ ansible_play_hosts_all | map('extract', hostvars, 'dashboards_asked')
@@ -47,7 +47,7 @@
       run_once: true
       register: dashboards_written
 
-    - name: Tell where it is
+    - name: Show the path of the dashboard page
       ansible.builtin.debug:
         msg: "{{ dashboards_written.dest }}"
       run_once: true

@@ -1,18 +1,18 @@
 ---
-# Empties nodes of Kubernetes before their hosts are worked at, and lets them have pods again: holdfast drain --zone b, holdfast undrain --zone b. Meanwhile
-# nobody is told of them.
-#   drain_zone or drain_host: whom    drain_state: drained (default) or released    drain_timeout: seconds for each
-#   drain_for: how long nobody is told (default 1h)
+# Drains Kubernetes nodes before host maintenance, and uncordons them afterwards: holdfast drain --zone b, holdfast undrain --zone b. Their alerts are
+# silenced in between.
+#   drain_zone or drain_host: the nodes    drain_state: drained (default) or released    drain_timeout: seconds for each node
+#   drain_for: the duration of the silence (default 1h)
 - name: Kubernetes nodes
   hosts: kubernetes
   strategy: linear
   gather_facts: false
   become: true
   tasks:
-    - name: Make sure that somebody is named
+    - name: Check that a node is selected
       ansible.builtin.assert:
         that: drain_nodes | length > 0
-        fail_msg: "neither drain_zone ({{ drain_zone | default('') }}) nor drain_host ({{ drain_host | default('') }}) names a node; nothing was done"
+        fail_msg: "neither drain_zone ({{ drain_zone | default('') }}) nor drain_host ({{ drain_host | default('') }}) matches a node; nothing was changed"
         quiet: true
       run_once: true
       vars: &vars
@@ -21,7 +21,7 @@
           {{ drain_known | selectattr('zone', 'equalto', drain_zone | default('')) | map(attribute='name')
           | union(drain_known | map(attribute='name') | intersect([drain_host | default('')])) }}
 
-    - name: Silence their alerts, or let them through again
+    - name: Silence or unsilence the alerts of the nodes
       ansible.builtin.import_role:
         name: holdfast.platform._common
         tasks_from: silenced.yml
@@ -32,7 +32,7 @@
         silenced_for: "{{ drain_for | default('') }}"
         silenced_why: drain
 
-    - name: Drain them, or let them have pods again
+    - name: Drain or uncordon the nodes
       holdfast.platform.kubernetes_drain:
         state: "{{ drain_state | default('drained') }}"
         nodes: "{{ drain_nodes }}"
@@ -41,7 +41,7 @@
       vars: *vars
       register: drain_done
 
-    - name: Tell what was done
+    - name: Show the affected pods or nodes
       ansible.builtin.debug:
         msg: "{{ drain_done.pods | default(drain_done.nodes) }}"
       run_once: true

@@ -1,6 +1,6 @@
 ---
-# Proves the newest backup. Only when its service is named.
-# PostgreSQL: onto hosts that are no members, the pool `spare`, or the group that drill_group names.
-# Kubernetes: on a control plane, beside the cluster, on 127.0.0.1 alone.
-- name: Every service that has the verb
+# Tests a restore of the latest backup. Runs only for explicitly selected services.
+# PostgreSQL: restores onto hosts that are not members, either the pool `spare` or the group in drill_group.
+# Kubernetes: restores on a control plane node, separately from the live cluster, listening only on 127.0.0.1.
+- name: Run the restore drills of the selected services
   ansible.builtin.import_playbook: "{{ lookup('holdfast.platform.plays', 'drill') }}"

@@ -1,18 +1,18 @@
 ---
-# Reads only: the chain of evidence, against what every host has seen of it.
-- name: Evidence
+# Read-only: verifies the audit log against the chain heads that the hosts have stored.
+- name: Audit log
   hosts: "{{ groups['base'] | default(groups['all'], true) }}"
   strategy: linear
   gather_facts: false
   become: true
   tasks:
-    - name: Ask the hosts what they have witnessed
+    - name: Read the chain heads stored on each host
       holdfast.platform.evidence:
         state: read
       register: evidence_seen
       ignore_unreachable: true
 
-    - name: Verify the chain and print its newest operations
+    - name: Verify the audit log and print the latest operations
       holdfast.platform.evidence:
         state: verified
         last: "{{ evidence_last | default(20) }}"

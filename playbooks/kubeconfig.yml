@@ -1,20 +1,20 @@
 ---
-# A way into the cluster for one person, as a file: holdfast kubeconfig anna --group developers --for 12h. No host is asked.
-#   kubeconfig_user: who they are in the cluster      kubeconfig_groups: what groups they are in
-#   kubeconfig_for: how long it is good (default 12h) kubeconfig_file: where it goes (default ./<user>.kubeconfig)
+# Writes a kubeconfig for one person: holdfast kubeconfig anna --group developers --for 12h. No host is contacted.
+#   kubeconfig_user: the user name in the cluster         kubeconfig_groups: the user's groups
+#   kubeconfig_for: the validity period (default 12h)     kubeconfig_file: the output file (default ./<user>.kubeconfig)
 - name: Kubeconfig
   hosts: kubernetes
   strategy: linear
   gather_facts: false
   tasks:
-    - name: Make sure that somebody is named
+    - name: Check that a user is specified
       ansible.builtin.assert:
         that: kubeconfig_user | default('') | length > 0
-        fail_msg: "who is it for? Name the user (holdfast kubeconfig anna)"
+        fail_msg: "no user is specified. Pass the user name (holdfast kubeconfig anna)"
         quiet: true
       run_once: true
 
-    - name: Write the file
+    - name: Write the kubeconfig
       ansible.builtin.copy:
         content: >-
           {{ query('holdfast.platform.secret', 'kubernetes/ca', version='accepted')
@@ -33,7 +33,7 @@
       run_once: true
       register: kubeconfig_written
 
-    - name: Tell where it is
+    - name: Show the path of the kubeconfig
       ansible.builtin.debug:
         msg: "{{ kubeconfig_written.dest }}"
       run_once: true

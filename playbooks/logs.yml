@@ -1,6 +1,6 @@
 ---
-# Reads only: the lines that hosts have written, from wherever the site keeps them.
-#   logs_since, logs_last, logs_service, logs_host, logs_zone, logs_level, logs_request, logs_text: as the module `logs` has them
+# Read-only: queries the hosts' logs from the site's log backend.
+#   logs_since, logs_last, logs_service, logs_host, logs_zone, logs_level, logs_request, logs_text: see the options of the `logs` module
 - name: Logs
   hosts: "{{ groups['loki'] | default([]) or groups['logs'] | default([]) or 'all' }}"
   strategy: linear
@@ -18,15 +18,15 @@
       key: /etc/holdfast/pki/loki/loki.key
       tenant: "{{ collector_loki_tenant | default('') }}"
   tasks:
-    - name: Make sure that the site keeps them
+    - name: Check that the site has a log backend
       ansible.builtin.assert:
         that: (groups['logs'] | default([]) + groups['loki'] | default([])) | length > 0
-        fail_msg: this site keeps no logs; give members of Elasticsearch the service `logs`
+        fail_msg: this site has no log backend; add the service `logs` to the Elasticsearch members
         quiet: true
       run_once: true
 
-    # From whichever host answers: the others are asked in their turn.
-    - name: Read them
+    # Try the hosts in order until one is reachable.
+    - name: Query the logs
       holdfast.platform.logs:
         members: "{{ dict(members | map(attribute='name') | zip(members | holdfast.platform.endpoints(http))) }}"
         ca: /etc/holdfast/ca.crt
@@ -47,7 +47,7 @@
       ignore_unreachable: true
       register: logs_read
 
-    - name: Show them
+    - name: Show the logs
       ansible.builtin.debug:
-        msg: "{{ logs_read.results[-1].lines | default([]) | join('\n') | default('no line', true) }}"
+        msg: "{{ logs_read.results[-1].lines | default([]) | join('\n') | default('no log records', true) }}"
       when: inventory_hostname == ansible_play_hosts[0]

@@ -1,7 +1,7 @@
 ---
-# Fills the controller's mirror with what hosts install and their distribution does not package; docs/artifacts.md.
-#   mirror_source: release (default), or build: from package proxies alone    mirror_names: [], all of the lock file
-#   mirror_state: filled, or listed: only say where everything comes from     mirror_directory, mirror_lock
+# Fills the controller's mirror with the artifacts that hosts install and their distribution does not package. docs/artifacts.md
+#   mirror_source: release (default), or build to use only package proxies    mirror_names: the artifacts (default: all in the lock file)
+#   mirror_state: filled, or listed to only show the source of each artifact    mirror_directory, mirror_lock
 - name: Mirror
   hosts: localhost
   connection: local
@@ -18,6 +18,6 @@
         lock: "{{ mirror_lock | default(omit) }}"
       register: mirror_filled
 
-    - name: Show what it is made of
+    - name: Show the artifacts in the mirror
       ansible.builtin.debug:
         msg: "{{ mirror_filled.table }}"

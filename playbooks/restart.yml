@@ -1,5 +1,5 @@
 ---
-# Restarts the members of one service, one at a time under its guard, the leader last. Run it again to resume. docs/operations/reboot.md
+# Rolling restart of one service: one member at a time under its guard, the leader last. Run it again to resume. docs/operations/reboot.md
 #   site_service: the service    restart_zone, restart_host: only these members
 #   restart_timeout: seconds for a member to recover    site_plan_only=true, or --check: only show the plan
 - name: Restart

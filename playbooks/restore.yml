@@ -1,4 +1,4 @@
 ---
-# Only when its service is named: what was written after the target is gone afterwards.
-- name: Every service that has the verb
+# Runs only for explicitly selected services, because data written after the recovery target is lost.
+- name: Restore the selected services
   ansible.builtin.import_playbook: "{{ lookup('holdfast.platform.plays', 'restore') }}"

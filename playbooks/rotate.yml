@@ -1,9 +1,9 @@
 ---
-# New values for secrets, without an outage, and from wherever an earlier run was stopped:
-# rotate_secret names one or several (postgresql/orders,postgresql/reporting), rotate_due=true takes all whose time has come,
-# rotate_lost names a host that somebody may have broken into, and takes all that it knows,
-# rotate_abort=true goes back to the old values.
-- name: Begin
+# Rotates secrets without downtime, and resumes an interrupted rotation.
+#   rotate_secret: one or more secrets (postgresql/orders,postgresql/reporting)    rotate_due=true: all secrets that are due
+#   rotate_lost: a host that may be compromised; rotates all secrets that it has
+#   rotate_abort=true: roll back to the old values
+- name: Start the rotation
   hosts: all
   strategy: linear
   gather_facts: false
@@ -11,27 +11,27 @@
   vars: &vars
     rotate_forward: "{{ rotate_begun.rotations | rejectattr('back') | length > 0 }}"
   tasks:
-    - name: Say what to rotate
+    - name: Check that a secret is selected
       ansible.builtin.assert:
         that: (rotate_secret | default('') ~ rotate_lost | default('')) | length > 0 or rotate_due | default(false) | bool
-        fail_msg: "rotate_secret: name a secret, such as postgresql/orders, or set rotate_due=true, or rotate_lost to a host; `holdfast secrets` lists them"
+        fail_msg: "rotate_secret: specify a secret such as postgresql/orders, or set rotate_due=true, or rotate_lost=HOST; `holdfast secrets` lists the secrets"
         quiet: true
       run_once: true
 
-    - name: Make sure that the servers are the site's
+    - name: Check that the servers belong to this site
       holdfast.platform.assess:
         state: ours
       become: true
       any_errors_fatal: true
 
-    # A policy that has changed since the last run counts for this one.
-    - name: Create the secrets that are missing
+    # This also applies policies that have changed since the last run.
+    - name: Generate the missing secrets
       holdfast.platform.secrets:
         extra: "{{ site_secrets | default({}) }}"
         give_up: "{{ site_give_up | default([]) }}"
       run_once: true
 
-    - name: Make the new values, or go on
+    - name: Generate the new values, or resume the rotation
       holdfast.platform.rotation:
         state: "{{ rotate_abort | default(false) | bool | ternary('aborted', 'begun') }}"
         secrets: "{{ (rotate_secret | default('')).split(',') | select | list }}"
@@ -41,7 +41,7 @@
       run_once: true
       register: rotate_begun
 
-    - name: Record the start
+    - name: Record the start in the audit log
       holdfast.platform.evidence:
         operation: "{{ rotate_forward | ternary('rotate', 'rotate-abort') }}"
         outcome: started
@@ -50,48 +50,48 @@
       register: rotate_started
       when: rotate_begun.rotations | length > 0
 
-    # Now, and at the end: a rotation that stands still in between is seen.
-    - name: Tell Prometheus
-      ansible.builtin.import_role: &figures
+    # Updated now and at the end, so that a stalled rotation is visible.
+    - name: Update the rotation metrics for Prometheus
+      ansible.builtin.import_role: &metrics
         name: holdfast.platform._common
         tasks_from: figures.yml
       become: true
       when: inventory_hostname in groups['prometheus'] | default([])
 
-- name: Accept the new values beside the old ones
+- name: Accept both the new and the old values
   ansible.builtin.import_playbook: parts/rotate_phase.yml
   vars: {rotation_phase: added}
 
-- name: Try the new values from every host that uses them
+- name: Test the new values from every host that uses them
   ansible.builtin.import_playbook: parts/rotate_phase.yml
   vars: {rotation_phase: verified}
 
-- name: Use the new values
+- name: Switch to the new values
   ansible.builtin.import_playbook: parts/rotate_phase.yml
   vars: {rotation_phase: switched}
 
-- name: Wait until nobody uses the old ones
+- name: Wait until no client uses the old values
   ansible.builtin.import_playbook: parts/rotate_phase.yml
   vars: {rotation_phase: drained}
 
-- name: Refuse the old values
+- name: Revoke the old values
   ansible.builtin.import_playbook: parts/rotate_phase.yml
   vars: {rotation_phase: retired}
 
-- name: End
+- name: Finish the rotation
   hosts: all
   strategy: linear
   gather_facts: false
   tags: [always]
   vars: *vars
   tasks:
-    - name: Forget the old values
+    - name: Delete the old values
       holdfast.platform.rotation:
         state: closed
       run_once: true
       register: rotate_closed
 
-    - name: Record the end
+    - name: Record the end in the audit log
       holdfast.platform.evidence:
         id: "{{ rotate_started.id }}"
         operation: "{{ rotate_forward | ternary('rotate', 'rotate-abort') }}"
@@ -102,7 +102,7 @@
       run_once: true
       when: rotate_closed.rotations | length > 0
 
-    - name: Tell Prometheus that it is over
-      ansible.builtin.import_role: *figures
+    - name: Update the Prometheus metrics after the rotation
+      ansible.builtin.import_role: *metrics
       become: true
       when: inventory_hostname in groups['prometheus'] | default([])

@@ -1,18 +1,18 @@
 ---
-# Reads only: the site's secrets, how old they are, when they are due, and which rotations are under way.
+# Read-only: the site's secrets with their age and due date, and the rotations in progress.
 - name: Secrets
   hosts: all
   strategy: linear
   gather_facts: false
   tags: [always]
   tasks:
-    - name: List them
+    - name: List the secrets
       holdfast.platform.rotation:
         state: listed
       run_once: true
       register: secrets_listed
 
-    - name: Show them
+    - name: Show the list of secrets
       ansible.builtin.debug:
         msg: "{{ secrets_listed.table }}"
       run_once: true

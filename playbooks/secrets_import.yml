@@ -1,20 +1,20 @@
 ---
-# Takes values that are in use already into the site's secrets: secrets_import_file names the file.
-# secrets_import_replace=true lets it replace values that are there.
+# Imports values that are already in use into the site's secrets, from the file secrets_import_file.
+# secrets_import_replace=true allows it to replace existing values.
 - name: Import secrets
   hosts: all
   strategy: linear
   gather_facts: false
   tags: [always]
   tasks:
-    - name: Take them in
+    - name: Import the secrets from the file
       holdfast.platform.secrets_import:
         file: "{{ secrets_import_file }}"
         replace: "{{ secrets_import_replace | default(false) | bool }}"
         extra: "{{ site_secrets | default({}) }}"
       register: secrets_imported
 
-    - name: Say what is new
+    - name: Show the result of the import
       ansible.builtin.debug:
         msg: "{{ {'created': secrets_imported.created, 'replaced': secrets_imported.replaced, 'unchanged': secrets_imported.unchanged} }}"
       run_once: true

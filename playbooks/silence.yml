@@ -1,20 +1,20 @@
 ---
-# Nobody is told of what is expected: holdfast silence --host data-a1 --for 2h --why 'new disks'.
-# When it is over: holdfast unsilence --host data-a1.
-#   silence_host, silence_zone, silence_service: what alerts are about, one or several    silence_state: present (default) or absent
-#   silence_for: how long (default 1h)    silence_why: the reason that others see
+# Silences expected alerts: holdfast silence --host data-a1 --for 2h --why 'new disks'.
+# To end the silence: holdfast unsilence --host data-a1.
+#   silence_host, silence_zone, silence_service: the alert labels to match, one or more    silence_state: present (default) or absent
+#   silence_for: the duration (default 1h)    silence_why: the comment that others see
 - name: Silence
   hosts: "{{ groups['alertmanager'] | default('all') }}"
   strategy: linear
   gather_facts: false
   become: true
   tasks:
-    - name: Make sure that there is something to silence
+    - name: Check that Alertmanager exists and alerts are selected
       ansible.builtin.assert:
         that:
           - groups['alertmanager'] is defined
           - silenced_labels | length > 0
-        fail_msg: "{{ 'name a host, a zone or a service' if groups['alertmanager'] is defined else 'this site has no Alertmanager, and tells nobody' }}"
+        fail_msg: "{{ 'specify a host, a zone or a service' if groups['alertmanager'] is defined else 'this site has no Alertmanager, so it sends no alerts' }}"
         quiet: true
       run_once: true
       vars: &vars
@@ -23,7 +23,7 @@
           {'host': silence_host | default(''), 'zone': silence_zone | default(''), 'service': silence_service | default('')},
           check=silence_state | default('') != 'absent') }}
 
-    - name: Tell the Alertmanagers
+    - name: Create or expire the silence in Alertmanager
       ansible.builtin.import_role:
         name: holdfast.platform._common
         tasks_from: silenced.yml

@@ -1,18 +1,18 @@
 ---
-# The whole site, one play for each service, in the order that the catalogue computes.
-- name: Hosts as they are
-  hosts: "{{ groups['base'] | default(groups['all'], true) }}"      # other inventories of the run may bring others
+# Deploys the whole site, with one play for each service in dependency order.
+- name: Assess the hosts
+  hosts: "{{ groups['base'] | default(groups['all'], true) }}"      # the run's other inventories may add unrelated hosts
   strategy: linear
   gather_facts: false
   become: true
   tags: [always]
   tasks:
-    - name: Look for what the first run of a service would take away
+    - name: Check whether a first deployment would destroy existing data or settings
       holdfast.platform.assess:
         founding: true
       register: site_found
 
-    - name: Stop where something would be lost
+    - name: Stop if existing data or settings would be lost
       holdfast.platform.assess:
         state: told
         founding: true
@@ -28,11 +28,11 @@
   become: true
   tags: [always]
   tasks:
-    - name: Create the secrets that are missing
+    - name: Generate the missing secrets
       holdfast.platform.secrets:
         extra: "{{ site_secrets | default({}) }}"
         give_up: "{{ site_give_up | default([]) }}"
       run_once: true
 
-- name: Every service
+- name: Deploy every service
   ansible.builtin.import_playbook: "{{ lookup('holdfast.platform.plays', 'main') }}"

@@ -1,9 +1,9 @@
 ---
 # Read-only: whether each service is healthy, degraded or down. docs/operations/status.md
 #   site_service: only these services    status_timeout: seconds until a host counts as unreachable
-#   status_width: columns of the text    site_result_file: write the result there as JSON, and succeed whatever the state
+#   status_width: the output width in columns    site_result_file: write the result there as JSON, and succeed regardless of the state
 - name: Status
-  hosts: "{{ groups['base'] | default(groups['all'], true) }}"      # other inventories of the run may bring others
+  hosts: "{{ groups['base'] | default(groups['all'], true) }}"      # the run's other inventories may add unrelated hosts
   strategy: linear
   gather_facts: false
   become: true

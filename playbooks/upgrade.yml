@@ -1,4 +1,4 @@
 ---
-# Newest packages of a service, or the version of the lock file, one member at a time under guard: holdfast upgrade postgresql.
-- name: Every service that has the verb
+# Upgrades a service to the latest packages or the lock file's version, one member at a time under its guard: holdfast upgrade postgresql.
+- name: Upgrade the selected services
   ansible.builtin.import_playbook: "{{ lookup('holdfast.platform.plays', 'upgrade') }}"

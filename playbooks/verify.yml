@@ -1,9 +1,9 @@
 ---
-# Read-only. Verifies every service on every host, whatever failed before, and ends with the status summary and all failures. Services whose checks
-# would only wait for an unreachable host get the quick check of the status.
+# Read-only. Verifies every service on every host, continuing after failures, and ends with the status summary and all failures. Services whose checks
+# would only wait for an unreachable host get the quick status check instead.
 #   site_service: only these services    status_timeout, status_width, site_result_file: as in status.yml
-- name: Reach the hosts
-  hosts: "{{ groups['base'] | default(groups['all'], true) }}"      # other inventories of the run may bring others
+- name: Check that the hosts are reachable
+  hosts: "{{ groups['base'] | default(groups['all'], true) }}"      # the run's other inventories may add unrelated hosts
   strategy: linear
   gather_facts: false
   become: true
@@ -26,14 +26,14 @@
     - name: Record the unreachable hosts
       ansible.builtin.set_fact:
         verify_answers: false
-        verify_wrong: ["the host does not answer: {{ verify_collected.host.error }}"]
+        verify_wrong: ["the host is unreachable: {{ verify_collected.host.error }}"]
       when: verify_collected.host.error | length > 0
 
-- name: Every service
+- name: Verify every service
   ansible.builtin.import_playbook: "{{ lookup('holdfast.platform.plays', 'verify') }}"
 
 - name: Summary
-  hosts: "{{ groups['base'] | default(groups['all'], true) }}"      # other inventories of the run may bring others
+  hosts: "{{ groups['base'] | default(groups['all'], true) }}"      # the run's other inventories may add unrelated hosts
   strategy: linear
   gather_facts: false
   tags: [always]
@@ -65,5 +65,5 @@
   tasks:
     - name: Report the failures of each host
       ansible.builtin.fail:
-        msg: "{{ ['Each reason stands above, where it was found. The last one of each service:'] + verify_wrong }}"
+        msg: "{{ ['Each cause is shown above, at the task that failed. The last failure of each service:'] + verify_wrong }}"
       when: verify_wrong is defined

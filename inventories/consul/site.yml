@@ -1,11 +1,11 @@
 ---
-# Consul in a lab: a server in each of three zones, an application host, a host for backups. docs/site.md explains the file.
+# Consul lab: a server in each of three zones, an application host and a backup store. See docs/site.md.
 plugin: holdfast.platform.site
 name: shop
 domain: consul.internal
 lab: true
 network: 10.79.0.0/16
-admin: [10.79.1.1, 10.79.2.1, 10.79.3.1]      # the gateways of the zones: this machine
+admin: [10.79.1.1, 10.79.2.1, 10.79.3.1]      # the zone gateways, which are the lab machine
 zones:
   a: {cidr: 10.79.1.0/24}
   b: {cidr: 10.79.2.0/24}

@@ -1,11 +1,11 @@
 ---
-# A lab for what clients meet first: nginx in three zones, and a service behind it in two. docs/site.md explains the file.
+# Edge lab: nginx in three zones, and an upstream service in two. See docs/site.md.
 plugin: holdfast.platform.site
 name: edge
 domain: edge.internal
 lab: true
 network: 10.80.0.0/16
-admin: [10.80.1.1, 10.80.2.1, 10.80.3.1]      # the gateways of the zones: this machine
+admin: [10.80.1.1, 10.80.2.1, 10.80.3.1]      # the zone gateways, which are the lab machine
 backups: false
 zones:
   a: {cidr: 10.80.1.0/24}

@@ -1,12 +1,12 @@
 ---
-# Elasticsearch in a lab: a member in each of three zones, and an application host. docs/site.md explains the file.
+# Elasticsearch lab: a member in each of three zones, and an application host. See docs/site.md.
 plugin: holdfast.platform.site
 name: search
 domain: search.internal
 lab: true
 backups: false
 network: 10.76.0.0/16
-admin: [10.76.1.1, 10.76.2.1, 10.76.3.1]      # the gateways of the zones: this machine
+admin: [10.76.1.1, 10.76.2.1, 10.76.3.1]      # the zone gateways, which are the lab machine
 zones:
   a: {cidr: 10.76.1.0/24}
   b: {cidr: 10.76.2.0/24}

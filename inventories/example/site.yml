@@ -1,19 +1,19 @@
 ---
-# A production site of three zones. docs/site.md explains the file. It lists and validates; nobody deploys it.
+# An example production site with three zones. See docs/site.md. It can be listed and validated, but is never deployed.
 plugin: holdfast.platform.site
 name: north
 domain: north.example.org
 admin: [172.31.0.10, 172.31.0.90]             # the two administration hosts of pool `admin`
 
-# The four networks of the site, each in three parts of 64 addresses, one for each zone.
+# The site's four networks, each split into one subnet of 64 addresses per zone.
 zones:
   a: {cidr: {edge: 172.50.0.0/26, app: 172.21.0.0/26, data: 172.22.0.0/26, ops: 172.31.0.0/26}}
   b: {cidr: {edge: 172.50.0.64/26, app: 172.21.0.64/26, data: 172.22.0.64/26, ops: 172.31.0.64/26}}
   c: {cidr: {edge: 172.50.0.128/26, app: 172.21.0.128/26, data: 172.22.0.128/26, ops: 172.31.0.128/26}}
 
-# A pool is a set of like hosts. Every host also carries the services that are everywhere (base).
+# A pool is a set of similar hosts. Every host also runs the site-wide services (base).
 pools:
-  # edge: what the outside world may reach
+  # edge: hosts that are reachable from outside
   gateway:
     tier: edge
     hosts:
@@ -21,7 +21,7 @@ pools:
       - {name: gw2, zone: b, address: 172.50.0.75}
       - {name: gw3, zone: c, address: 172.50.0.139}
 
-  # app: what the site is there for
+  # app: the applications
   app:
     tier: app
     hosts:
@@ -35,7 +35,7 @@ pools:
       - {name: work2, zone: b, address: 172.21.0.85}
       - {name: work3, zone: c, address: 172.21.0.149}
 
-  # data: what must not be lost
+  # data: the stateful services
   data:
     tier: data
     services: [etcd, postgresql, redis]
@@ -54,7 +54,7 @@ pools:
     hosts:
       - {name: spare1, zone: b, address: 172.22.0.95}
 
-  # ops: what watches and keeps the rest
+  # ops: administration, monitoring and backups
   admin:
     tier: ops
     hosts:
@@ -72,7 +72,7 @@ pools:
       - {name: store1, zone: b, address: 172.31.0.75}
       - {name: store2, zone: c, address: 172.31.0.140}
 
-# This site keeps all its databases within 10000-10099.
+# This site uses the ports 10000-10099 for all its databases.
 ports:
   postgresql: {server: 10000, pooled: 10001, leader: 10002, replicas: 10003, patroni: 10004}
   etcd: {client: 10010, peer: 10011}

@@ -1,11 +1,11 @@
 ---
-# A lab for Kong: a member in each of three zones, and a service behind it in two. docs/site.md explains the file.
+# Kong lab: a member in each of three zones, and an upstream service in two. See docs/site.md.
 plugin: holdfast.platform.site
 name: gate
 domain: gate.internal
 lab: true
 network: 10.81.0.0/16
-admin: [10.81.1.1, 10.81.2.1, 10.81.3.1]      # the gateways of the zones: this machine
+admin: [10.81.1.1, 10.81.2.1, 10.81.3.1]      # the zone gateways, which are the lab machine
 backups: false
 zones:
   a: {cidr: 10.81.1.0/24}

@@ -1,11 +1,11 @@
 ---
-# A lab for Kong with a database: two members with it, one without, and the site's own PostgreSQL. docs/site.md explains the file.
+# Kong database lab: two members with database access, one without, and the site's own PostgreSQL. See docs/site.md.
 plugin: holdfast.platform.site
 name: gate
 domain: gate.internal
 lab: true
 network: 10.82.0.0/16
-admin: [10.82.1.1, 10.82.2.1, 10.82.3.1]      # the gateways of the zones: this machine
+admin: [10.82.1.1, 10.82.2.1, 10.82.3.1]      # the zone gateways, which are the lab machine
 backups: false
 zones:
   a: {cidr: 10.82.1.0/24}

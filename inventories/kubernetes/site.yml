@@ -1,11 +1,11 @@
 ---
-# A Kubernetes cluster in a lab: a control plane in each of three zones, two workers, two hosts for backups and metrics. docs/site.md explains the file.
+# Kubernetes lab: a control plane node in each of three zones, two workers, and two hosts for backups and metrics. See docs/site.md.
 plugin: holdfast.platform.site
 name: kubernetes
 domain: kubernetes.internal
 lab: true
 network: 10.78.0.0/16
-admin: [10.78.1.1, 10.78.2.1, 10.78.3.1]      # the gateways of the zones: this machine
+admin: [10.78.1.1, 10.78.2.1, 10.78.3.1]      # the zone gateways, which are the lab machine
 zones:
   a: {cidr: 10.78.1.0/24}
   b: {cidr: 10.78.2.0/24}

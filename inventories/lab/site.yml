@@ -1,11 +1,11 @@
 ---
-# The lab: three zones, a data host in each, one application host, two for backups, and a spare. docs/site.md explains the file.
+# The lab: three zones, a data host in each, one application host, two for backups, and a spare. See docs/site.md.
 plugin: holdfast.platform.site
 name: lab
 domain: lab.internal
 lab: true
 network: 10.77.0.0/16
-admin: [10.77.1.1, 10.77.2.1, 10.77.3.1]      # the gateways of the zones: this machine
+admin: [10.77.1.1, 10.77.2.1, 10.77.3.1]      # the zone gateways, which are the lab machine
 zones:
   a: {cidr: 10.77.1.0/24}
   b: {cidr: 10.77.2.0/24}

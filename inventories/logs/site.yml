@@ -1,12 +1,12 @@
 ---
-# A lab for logs and traces: Elasticsearch in three zones, and two Jaegers, one of them beside nginx. docs/site.md explains the file.
+# Logs and traces lab: Elasticsearch in three zones, and two Jaeger members, one of them on the nginx host. See docs/site.md.
 plugin: holdfast.platform.site
 name: logs
 domain: logs.internal
 lab: true
 backups: false
 network: 10.76.0.0/16
-admin: [10.76.1.1, 10.76.2.1, 10.76.3.1]      # the gateways of the zones: this machine
+admin: [10.76.1.1, 10.76.2.1, 10.76.3.1]      # the zone gateways, which are the lab machine
 zones:
   a: {cidr: 10.76.1.0/24}
   b: {cidr: 10.76.2.0/24}

@@ -1,11 +1,11 @@
 ---
-# A lab for Loki: a member in each of three zones, and a host that sends lines. docs/site.md explains the file.
+# Loki lab: a member in each of three zones, and a host that sends logs. See docs/site.md.
 plugin: holdfast.platform.site
 name: said
 domain: said.internal
 lab: true
 network: 10.83.0.0/16
-admin: [10.83.1.1, 10.83.2.1, 10.83.3.1]      # the gateways of the zones: this machine
+admin: [10.83.1.1, 10.83.2.1, 10.83.3.1]      # the zone gateways, which are the lab machine
 backups: false
 zones:
   a: {cidr: 10.83.1.0/24}

@@ -1,17 +1,17 @@
 ---
-# Hosts that carry the etcd of databases and a control plane of Kubernetes each, with a network plugin of the site's own. docs/site.md explains the file.
+# Hosts that run both the databases' etcd and a Kubernetes control plane, with the site's own network plugin. See docs/site.md.
 plugin: holdfast.platform.site
 name: shared
 domain: shared.internal
 lab: true
 network: 10.79.0.0/16
-admin: [10.79.1.1, 10.79.2.1, 10.79.3.1]      # the gateways of the zones: this machine
+admin: [10.79.1.1, 10.79.2.1, 10.79.3.1]      # the zone gateways, which are the lab machine
 zones:
   a: {cidr: 10.79.1.0/24}
   b: {cidr: 10.79.2.0/24}
   c: {cidr: 10.79.3.0/24}
 ports:
-  etcd: {client: 12379, peer: 12380}          # Kubernetes' own etcd has the usual ones
+  etcd: {client: 12379, peer: 12380}          # the etcd of Kubernetes uses the default ports
 pools:
   control:
     tier: data

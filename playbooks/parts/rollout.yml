@@ -1,7 +1,7 @@
 ---
-# Plan an operation from the status of all hosts, then give each selected host its turn. The first failure stops the operation.
+# Plan an operation from the status of all hosts, then run it on one selected host at a time. The first failure stops the operation.
 - name: Plan
-  hosts: "{{ groups['base'] | default(groups['all'], true) }}"      # other inventories of the run may bring others
+  hosts: "{{ groups['base'] | default(groups['all'], true) }}"      # the run's other inventories may add unrelated hosts
   strategy: linear
   gather_facts: false
   become: true
@@ -37,7 +37,7 @@
       ansible.builtin.meta: end_play
       when: ansible_check_mode or site_plan_only | default(false) | bool or rollout_planned.plan.hosts | length == 0
 
-    - name: Note the pending turn on each selected host
+    - name: Mark each selected host as pending
       holdfast.platform.rollout:
         step: enqueue
         name: "{{ rollout_planned.plan.name }}"
@@ -60,7 +60,7 @@
   any_errors_fatal: true
   tags: [always]
   tasks:
-    - name: Take the host's turn
+    - name: Run the operation on the host
       ansible.builtin.import_role:
         name: holdfast.platform._common
         tasks_from: turn.yml

@@ -1,13 +1,13 @@
 ---
-# One phase of the rotations that this run has begun: its services first, then the programs that use them. A host that fails or does not
-# answer stops the run, and the phase is begun again by the next one.
+# One phase of the rotations that this run has started: first the services, then their clients. A failed or unreachable host stops the run,
+# and the next run repeats the phase.
 - name: "Enter {{ rotation_phase | default('a phase') }}"
   hosts: all
   strategy: linear
   gather_facts: false
   tags: [always]
   tasks:
-    - name: Write down what is about to be done
+    - name: Record the start of the phase
       holdfast.platform.rotation:
         state: entered
         phase: "{{ rotation_phase }}"
@@ -15,11 +15,11 @@
       run_once: true
       register: rotate_entered
 
-- name: Every service that is concerned
+- name: Run the phase on the affected services
   ansible.builtin.import_playbook: "{{ lookup('holdfast.platform.plays', 'rotate') }}"
 
-# What needs all services of the site in the same phase.
-- name: Proofs
+# These checks need all services of the site to be in the same phase.
+- name: Site-wide checks
   hosts: "{{ groups['base'] | default(groups['all'], true) }}"
   strategy: linear
   gather_facts: false
@@ -27,16 +27,16 @@
   any_errors_fatal: true
   tags: [always]
   tasks:
-    - name: Pass over what is not concerned
+    - name: Skip the checks if the rotation does not affect them
       ansible.builtin.meta: end_play
       when: rotate_entered.services | intersect(['backup_store', 'base']) | length == 0
 
-    - name: Try the certificates of the new CA and of the old one
+    - name: Test the certificates of the new and the old CA
       holdfast.platform.trust:
         state: "{{ {'verified': 'accepted', 'drained': 'served', 'retired': 'refused'}[rotation_phase] }}"
       when: rotation_phase in ['verified', 'drained', 'retired'] and lookup('holdfast.platform.rotating', 'pki', rotation_phase) | length > 0
 
-    - name: Try the new keys at the backup stores, and of them
+    - name: Test the new client and host keys of the backup stores
       holdfast.platform.sftp_login:
         state: accepted
         logins: "{{ __trials.accepted }}"
@@ -44,7 +44,7 @@
       vars: &trials
         __trials: "{{ lookup('holdfast.platform.backup_rotation', rotation_phase) }}"
 
-    - name: Make sure that the old ones are refused
+    - name: Check that the old SSH keys are rejected
       holdfast.platform.sftp_login:
         state: refused
         logins: "{{ __trials.refused }}"
@@ -57,7 +57,7 @@
   gather_facts: false
   tags: [always]
   tasks:
-    - name: Write down what was done
+    - name: Record the end of the phase
       holdfast.platform.rotation:
         state: finished
         phase: "{{ rotation_phase }}"

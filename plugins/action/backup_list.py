@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The controller's half of `backup_list`: ask one host, or merge what all hosts read."""
+"""Controller side of `backup_list`: query one host, or merge the results of all hosts."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ from ansible_collections.holdfast.platform.plugins.plugin_utils._runs import con
 from ansible_collections.holdfast.platform.plugins.plugin_utils._services import backup_list, plays
 from ansible_collections.holdfast.platform.plugins.plugin_utils._status.action import MembersAction
 
-#: Seconds until a host counts as unreachable, and seconds for it to read its repositories.
+#: Timeouts in seconds: for reaching a host, and for reading its repositories.
 REACH, READ = 10, 300
 
 
@@ -29,21 +29,21 @@ class ActionModule(MembersAction):
         "survey": {"type": "dict", "default": {}},
     }
 
-    def perform(self, given: Mapping[str, Any]) -> dict[str, Any]:
-        """Do what `operation` says."""
-        plays.selected(given["services"], self.catalogue, "backup")
-        only = self.selected(given["services"])
-        services = [one.name for one in self.services(self.target, only) if "backup" in one.verbs]
-        if given["operation"] == "locate":
+    def perform(self, params: Mapping[str, Any]) -> dict[str, Any]:
+        """Run the requested `operation`."""
+        plays.selected(params["services"], self.catalogue, "backup")
+        selected = self.selected(params["services"])
+        services = [item.name for item in self.services(self.target, selected) if "backup" in item.verbs]
+        if params["operation"] == "locate":
             clusters, error = self._execute("locate", services, REACH)
             return {"changed": False, "host": {"clusters": clusters, "error": error}}
-        if given["operation"] == "collect":
-            return {"changed": False, "host": self._collect(services, given["survey"])}
-        repositories = backup_list.merge(given["survey"])
-        asked = {service for host in given["survey"].values() for service in host}
-        unconfigured = sorted(asked - {one["service"] for one in repositories})
-        lines = backup_list.lines(repositories, unconfigured, detailed=bool(only))
-        if repositories and all(one["error"] for one in repositories):
+        if params["operation"] == "collect":
+            return {"changed": False, "host": self._collect(services, params["survey"])}
+        repositories = backup_list.merge(params["survey"])
+        queried = {service for host in params["survey"].values() for service in host}
+        unconfigured = sorted(queried - {item["service"] for item in repositories})
+        lines = backup_list.lines(repositories, unconfigured, detailed=bool(selected))
+        if repositories and all(item["error"] for item in repositories):
             raise AnsibleActionFail("\n".join(["No backup repository could be read.", *lines]))
         result = {"repositories": repositories, "lines": lines}
         return result | result_file.deliver(result, self.variables, self._templar)
@@ -58,7 +58,7 @@ class ActionModule(MembersAction):
     def _collect(self, services: list[str], located: Mapping[str, Any]) -> dict[str, Any]:
         if not (error := located[self.target]["error"]):
             services = backup_list.assigned(self.target, located)
-            found, error = self._execute("collect", services, READ)
+            repositories, error = self._execute("collect", services, READ)
             if not error:
-                return found
+                return repositories
         return {service: [asdict(Repository("", error=f"{self.target}: {error}"))] for service in services}

@@ -1,35 +1,35 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Shows a person what a run does and what it cost."""
+"""Show the progress of a run, and its statistics at the end."""
 
 from __future__ import annotations
 
 DOCUMENTATION = """
 name: progress
 type: stdout
-short_description: What a run does, and what each service of it cost
+short_description: Compact progress output with statistics for each service
 version_added: 0.1.0
 author: [Holdfast founders (@holdfast)]
 description:
-  - Shows each play with its service, one line for each result that changed, failed or could not be reached, the
-    paths that a bundle changed, and differences under C(--diff).
-  - On a terminal the running task stands on one line that is overwritten; elsewhere each task has a plain line.
-  - A failure shows its message, not the result; C(-v) adds the results.
-  - The run ends with one table of services with hosts, changed results, seconds and round trips. The last column
-    holds the round trips of the most expensive host, whose budget is six when nothing changes.
-  - A round trip is one module run on a host. A result may carry its own figure as C(round_trips).
-  - Under C(ansible-runner) it serves as the base of the runner's own callback, without any cursor movement.
+  - Shows each play with its service, one line for each changed, failed or unreachable result, the paths that a bundle
+    changed, and diffs with C(--diff).
+  - On a terminal, the running task is shown on a status line that is overwritten. Otherwise each task prints one line.
+  - A failure shows its message instead of the full result. C(-v) adds the results.
+  - The run ends with a table of services with their hosts, changed results, seconds and round trips. The last column
+    is the highest number of round trips of any host. The budget is six when nothing changes.
+  - A round trip is one module execution on a host. A result may report its own count as C(round_trips).
+  - Under C(ansible-runner), this is the base class of the runner's callback, and it does not move the cursor.
 options:
   figures:
-    description: File that gets the figures of the table as JSON.
+    description: File to which the statistics of the table are written as JSON.
     type: path
     env:
       - name: HOLDFAST_FIGURES
 extends_documentation_fragment:
   - result_format_callback
 requirements:
-  - Set as stdout callback in the configuration.
+  - Set as the stdout callback in the configuration.
 """
 
 EXAMPLES = """
@@ -56,7 +56,7 @@ FULL_NAME = "holdfast.platform.progress"
 
 
 def _stays_here(result: Any) -> bool:
-    """Tell whether the task was delegated to the controller. The name of the delegate is there from core 2.20 on."""
+    """Return whether the task was delegated to the controller. The delegate's name is available from core 2.20."""
     delegate = result.result.get("_ansible_delegated_vars") or {}
     return (
         delegate.get("ansible_delegated_host") in progress.LOCAL_HOSTS or delegate.get("ansible_connection") == "local"
@@ -64,12 +64,12 @@ def _stays_here(result: Any) -> bool:
 
 
 def _used() -> float:
-    """Seconds that this process and those that it has started and seen end have had of the processors."""
+    """Return the CPU seconds used by this process and its terminated children."""
     return sum(os.times()[:4])
 
 
 class CallbackModule(CallbackBase):
-    """The thin half: takes events, prints what ``_progress`` makes of them."""
+    """Receive Ansible's events and print them as the ``progress`` utilities format them."""
 
     CALLBACK_VERSION = 2.0
     CALLBACK_TYPE = "stdout"
@@ -83,10 +83,10 @@ class CallbackModule(CallbackBase):
         self._hosts_done = 0
         self._status = ""
         self._diff_wanted = False
-        # ansible-runner's callback derives from this class and reads a pseudo terminal: plain lines there.
+        # ansible-runner's callback derives from this class and reads a pseudo-terminal, so print plain lines there.
         self._rewrites = self.CALLBACK_NAME == FULL_NAME and sys.stdout.isatty() and os.environ.get("TERM") != "dumb"
 
-    # Lines
+    # Output
 
     def _print(self, text: str, color: str | None = None) -> None:
         self._erase()
@@ -98,7 +98,7 @@ class CallbackModule(CallbackBase):
             self._status = ""
 
     def _show_status(self, text: str) -> None:
-        """Keep one line at the bottom of the terminal that says what is going on."""
+        """Show the current activity on a status line at the bottom of the terminal."""
         if self._rewrites:
             self._erase()
             columns = shutil.get_terminal_size().columns
@@ -110,9 +110,9 @@ class CallbackModule(CallbackBase):
         return progress.clock(time.monotonic() - self._began)
 
     def _print_result(
-        self, word: str, result: Any, color: str, *, note: str = "", lines: list[str] | None = None
+        self, status: str, result: Any, color: str, *, note: str = "", lines: list[str] | None = None
     ) -> None:
-        text = f"  {word:<11}  {self.host_label(result)}  {self._task_name(result.task)}{note}"
+        text = f"  {status:<11}  {self.host_label(result)}  {self._task_name(result.task)}{note}"
         self._print("\n".join([text, *(f"      {line}" for line in lines or [])]), color)
 
     def _print_details(self, result: Any) -> None:
@@ -192,7 +192,7 @@ class CallbackModule(CallbackBase):
         self._show_status(f"{self._task_name(result.task)} ({self._hosts_done} done)")
 
     def v2_on_file_diff(self, result: Any) -> None:  # noqa: ARG002
-        # Core announces a difference right before the result; it reads better below the result.
+        # ansible-core sends the diff just before the result, but it reads better below the result.
         self._diff_wanted = True
 
     def v2_runner_on_ok(self, result: Any) -> None:
@@ -215,11 +215,11 @@ class CallbackModule(CallbackBase):
         self._still(result)
 
     def _print_message(self, result: Any) -> None:
-        """Print what a debug task has to say, without the result around it."""
+        """Print the message of a debug task without the rest of the result."""
         data = result.result
         self._clean_results(data, "debug")
-        spoken = {key: value for key, value in data.items() if not key.startswith("_ansible_")}
-        text = spoken["msg"] if "msg" in spoken else self._dump_results(spoken, indent=4)
+        visible = {key: value for key, value in data.items() if not key.startswith("_ansible_")}
+        text = visible["msg"] if "msg" in visible else self._dump_results(visible, indent=4)
         self._print_result("says", result, C.COLOR_OK, lines=progress.as_lines(text))
 
     def _print_diff(self, result: Any) -> None:
@@ -232,11 +232,11 @@ class CallbackModule(CallbackBase):
 
     def v2_runner_on_failed(self, result: Any, ignore_errors: bool = False) -> None:
         self._record(result, "failed")
-        word = "ignored" if ignore_errors else "failed"
+        status = "ignored" if ignore_errors else "failed"
         lines = progress.failure_lines(result.result)
         if not ignore_errors and (path := result.task.get_path()):
             lines.append(f"at {path}")
-        self._print_result(word, result, C.COLOR_WARN if ignore_errors else C.COLOR_ERROR, lines=lines)
+        self._print_result(status, result, C.COLOR_WARN if ignore_errors else C.COLOR_ERROR, lines=lines)
         self._diff_wanted = False
         if self._run_is_verbose(result):
             self._handle_warnings_and_exception(result)
@@ -284,14 +284,14 @@ class CallbackModule(CallbackBase):
             self._erase()
             self._handle_warnings(result.result)
 
-    # The end
+    # Summary
 
     def v2_playbook_on_stats(self, stats: Any) -> None:
         self._tally.close(time.monotonic(), _used(), failed=set(stats.failures), unreachable=set(stats.dark))
         self._print("")
         for number, line in enumerate(self._tally.table()):
-            lost = "FAILED" in line or "UNREACHABLE" in line
-            self._print(line, C.COLOR_ERROR if lost else C.COLOR_HIGHLIGHT if number == 0 else None)
-        if figures := self.get_option("figures"):
+            has_failures = "FAILED" in line or "UNREACHABLE" in line
+            self._print(line, C.COLOR_ERROR if has_failures else C.COLOR_HIGHLIGHT if number == 0 else None)
+        if statistics_file := self.get_option("figures"):
             text = json.dumps(self._tally.figures(), indent=2, sort_keys=True)
-            Path(figures).write_text(f"{text}\n", encoding="utf-8")
+            Path(statistics_file).write_text(f"{text}\n", encoding="utf-8")

@@ -1,26 +1,26 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The SSH key files of administrators, for a bundle."""
+"""Build the administrators' authorized_keys files for a bundle."""
 
 from __future__ import annotations
 
 DOCUMENTATION = r"""
 name: authorized_keys
-short_description: The SSH key files of administrators, for a bundle
+short_description: Build the administrators' authorized_keys files for a bundle
 version_added: 0.1.0
 author: [Holdfast founders (@holdfast)]
 description:
-  - Makes one file of public keys for each user, in the form that the O(holdfast.platform.bundle#module:files)
-    of a bundle has.
+  - Returns one file of public keys for each user, in the format of a bundle's
+    O(holdfast.platform.bundle#module:files).
 positional: directory
 options:
   _input:
-    description: Users by name, each with C(keys), a list of public keys, or a text with one on each line.
+    description: Users by name. Each has C(keys), a list of public keys or a string with one key per line.
     type: dict
     required: true
   directory:
-    description: Directory of the files.
+    description: The directory for the files.
     type: str
     required: true
 """
@@ -34,7 +34,7 @@ EXAMPLES = r"""
 
 RETURN = r"""
 _value:
-  description: A path and C({content, mode}) for each user.
+  description: The C({content, mode}) of each user's file, by path.
   type: dict
 """
 
@@ -54,34 +54,34 @@ NAME = re.compile(r"[a-z_][a-z0-9_.-]*")
 
 
 def authorized_keys(users: Mapping[str, Mapping[str, Any] | None], directory: str) -> dict[str, dict[str, str]]:
-    """Make {path: {content, mode}} of users.
+    """Return {path: {content, mode}} with one file for each user.
 
-    Raises AnsibleFilterError for a bad name, no keys or a key that is none.
+    Raises AnsibleFilterError for an invalid name, missing keys or an invalid key.
     """
     files = {}
     for name, user in users.items():
         keys = lines((user or {}).get("keys") or [])
         if not NAME.fullmatch(str(name)):
             raise AnsibleFilterError(
-                f"authorized_keys: {name!r} is no user name: lower-case letters, digits, _, . and -"
+                f"authorized_keys: {name!r} is not a valid user name: use lowercase letters, digits, _, . and -"
             )
         if not keys:
-            raise AnsibleFilterError(f"authorized_keys: {name} has no `keys`: give a list of SSH public keys")
+            raise AnsibleFilterError(f"authorized_keys: {name} has no `keys`: specify a list of SSH public keys")
         content = ""
         for number, key in enumerate(keys):
-            found = [line for line in str(key).splitlines() if line]  # a block of YAML ends with a new line
-            if not found or not all(map(KEY.fullmatch, found)):
+            key_lines = [line for line in str(key).splitlines() if line]  # a YAML block scalar ends with a newline
+            if not key_lines or not all(map(KEY.fullmatch, key_lines)):
                 raise AnsibleFilterError(
-                    f"authorized_keys: {name}.keys[{number}] is no SSH public key: {str(key)[:40]!r}"
+                    f"authorized_keys: {name}.keys[{number}] is not an SSH public key: {str(key)[:40]!r}"
                 )
-            content += "".join(f"{line}\n" for line in found)
+            content += "".join(f"{line}\n" for line in key_lines)
         files[f"{directory}/{name}"] = {"content": content, "mode": "0644"}
     return files
 
 
 class FilterModule:
-    """Ansible's way to find the filter."""
+    """Ansible filter plugin."""
 
     def filters(self) -> dict[str, Callable[..., Any]]:
-        """Name the filter."""
+        """Return the filters by name."""
         return {"authorized_keys": authorized_keys}

@@ -1,44 +1,44 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The files with which a service copies itself into its repositories."""
+"""Build the files that back up a service to its repositories."""
 
 from __future__ import annotations
 
 DOCUMENTATION = r"""
 name: backup_files
-short_description: The files with which a service copies itself into its repositories
+short_description: Build the files that back up a service to its repositories
 version_added: 0.1.0
 author: [Holdfast founders (@holdfast)]
 description:
-  - Settings and logins of restic, the program that makes a copy, its unit and its timer.
-  - For the O(holdfast.platform.bundle#module:files) of the service's bundle.
+  - Returns the restic settings and credentials, the backup script, and its systemd service and timer.
+  - Use the result in the O(holdfast.platform.bundle#module:files) of the service's bundle.
   - The timer is C(holdfast-backup-<service>.timer).
 options:
   _input:
     description:
-      - What differs from service to service. V(service), V(after) (the unit that it copies), V(produce) (the program
-        that writes a copy into the directory which is its last argument, and may print figures as JSON. When it
-        ends with status 75, another member makes the copy), V(repositories) (as
-        P(holdfast.platform.backup_repositories#lookup) gives them), V(passphrase) and V(ssh_key).
-      - May have V(title) and V(cluster) (by default the service), V(environment) of the program, V(calendar) (hourly),
-        V(keep), how many copies of each period are kept, and V(directory). Where each host copies its own data, that
-        has to be another one for each, such as the host's name.
-      - A service that keeps its copies itself gives V(program) instead, the command that the timer starts, besides
-        V(service) and V(after). Then there are the unit and the timer, and nothing else.
+      - The service's backup settings. Required keys are V(service), V(after) (the unit that is backed up), V(produce),
+        V(repositories) (as returned by P(holdfast.platform.backup_repositories#lookup)), V(passphrase) and V(ssh_key).
+      - V(produce) is the command that writes a backup to the directory in its last argument. It may print statistics
+        as JSON. Exit status 75 means that another member takes the backup.
+      - Optional keys are V(title) and V(cluster) (both default to the service), V(environment) for the command,
+        V(calendar) (default hourly), V(keep) (the number of backups to retain for each period) and V(directory). If
+        each host backs up its own data, the directory must be unique to the host, such as the host's name.
+      - A service that manages its own backups passes V(service), V(after) and V(program), the command that the timer
+        starts. Only the service unit and the timer are then returned.
     type: dict
     required: true
 """
 
 EXAMPLES = r"""
-- name: Show the names of the files
+- name: Show the file names
   ansible.builtin.debug:
     msg: "{{ __kubernetes_backup | holdfast.platform.backup_files | list }}"
 """
 
 RETURN = r"""
 _value:
-  description: Settings of files by path; none without repositories.
+  description: File settings by path. Empty if there are no repositories.
   type: dict
 """
 
@@ -98,10 +98,10 @@ _ALL = """Host *
 """
 
 
-def backup_files(given: Mapping[str, Any]) -> dict[str, dict[str, Any]]:
-    """Settings of files by path. Raises AnsibleFilterError for a key that is missing or unknown."""
-    service = given.get("service")
-    usual = {
+def backup_files(spec: Mapping[str, Any]) -> dict[str, dict[str, Any]]:
+    """Return file settings by path. Raises AnsibleFilterError for a missing or unknown key."""
+    service = spec.get("service")
+    defaults = {
         "title": service,
         "cluster": service,
         "environment": {},
@@ -109,48 +109,48 @@ def backup_files(given: Mapping[str, Any]) -> dict[str, dict[str, Any]]:
         "keep": KEEP,
         "directory": "",
     }
-    needed = NEEDED_ALONE if "program" in given else NEEDED
-    if wrong := (needed - given.keys()) | (given.keys() - needed - usual.keys()):
-        known = f"give {', '.join(sorted(needed))}; there may be {', '.join(usual)}"
-        raise AnsibleFilterError(f"backup_files: {', '.join(sorted(wrong))}: {known}")
-    given = {**usual, **given}
-    if "program" in given:
-        return _timed(given)
-    repositories = given["repositories"]
+    required = NEEDED_ALONE if "program" in spec else NEEDED
+    if invalid := (required - spec.keys()) | (spec.keys() - required - defaults.keys()):
+        hint = f"required keys: {', '.join(sorted(required))}; optional keys: {', '.join(defaults)}"
+        raise AnsibleFilterError(f"backup_files: {', '.join(sorted(invalid))}: {hint}")
+    spec = {**defaults, **spec}
+    if "program" in spec:
+        return _timed(spec)
+    repositories = spec["repositories"]
     if not repositories:
         return {}
-    place, programs = f"/etc/holdfast/backup/{service}", f"/usr/local/lib/holdfast/{service}"
-    names = {"place": place, "programs": programs, **given}
-    root = str(Path("/data", given["directory"]))
+    config_dir, script_dir = f"/etc/holdfast/backup/{service}", f"/usr/local/lib/holdfast/{service}"
+    names = {"place": config_dir, "programs": script_dir, **spec}
+    root = str(Path("/data", spec["directory"]))
     settings = {
         "service": service,
-        "cluster": given["cluster"],
-        "produce": given["produce"],
-        "environment": given["environment"],
-        "repositories": {one["name"]: f"sftp:{one['name']}:{root}" for one in repositories},
-        "password_file": f"{place}/passphrase",
-        "ssh_config": f"{place}/ssh_config",
-        "every": max(one["every"] for one in repositories),
-        "keep": given["keep"],
+        "cluster": spec["cluster"],
+        "produce": spec["produce"],
+        "environment": spec["environment"],
+        "repositories": {repository["name"]: f"sftp:{repository['name']}:{root}" for repository in repositories},
+        "password_file": f"{config_dir}/passphrase",
+        "ssh_config": f"{config_dir}/ssh_config",
+        "every": max(repository["every"] for repository in repositories),
+        "keep": spec["keep"],
     }
-    hosts = [line for one in repositories for line in one["known_hosts"]]
-    logins = "".join(_HOST.format(**one) for one in repositories) + _ALL.format(**names)
+    hosts = [line for repository in repositories for line in repository["known_hosts"]]
+    ssh_config = "".join(_HOST.format(**repository) for repository in repositories) + _ALL.format(**names)
     private = {
-        "key": given["ssh_key"] + "\n",
+        "key": spec["ssh_key"] + "\n",
         "known_hosts": "\n".join(hosts) + "\n",
-        "passphrase": given["passphrase"] + "\n",
+        "passphrase": spec["passphrase"] + "\n",
         "settings.json": json.dumps(settings, indent=4, sort_keys=True) + "\n",
-        "ssh_config": f"# Ansible managed\n{logins}",
+        "ssh_config": f"# Ansible managed\n{ssh_config}",
     }
     return {
-        **{f"{place}/{name}": _file(text, mode="0600") for name, text in private.items()},
-        f"{programs}/backup": _file(f"#!/usr/bin/python3\n{PROGRAM.read_text(encoding='utf-8')}", mode="0755"),
-        **_timed({**names, "program": f"{programs}/backup {place}/settings.json"}),
+        **{f"{config_dir}/{name}": _file(text, mode="0600") for name, text in private.items()},
+        f"{script_dir}/backup": _file(f"#!/usr/bin/python3\n{PROGRAM.read_text(encoding='utf-8')}", mode="0755"),
+        **_timed({**names, "program": f"{script_dir}/backup {config_dir}/settings.json"}),
     }
 
 
 def _timed(names: Mapping[str, Any]) -> dict[str, dict[str, Any]]:
-    """The unit that makes a copy, and its timer."""
+    """Return the backup service unit and its timer."""
     timer = f"holdfast-backup-{names['service']}.timer"
     unit = {"unit": timer, "effect": "restart"}
     return {
@@ -164,8 +164,8 @@ def _file(content: str, mode: str) -> dict[str, Any]:
 
 
 class FilterModule:
-    """Ansible's way to find the filter."""
+    """Ansible filter plugin."""
 
     def filters(self) -> dict[str, Callable[..., Any]]:
-        """Name the filter."""
+        """Return the filters by name."""
         return {"backup_files": backup_files}

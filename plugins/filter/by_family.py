@@ -1,18 +1,18 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Addresses and networks by family."""
+"""Group addresses and networks by address family."""
 
 from __future__ import annotations
 
 DOCUMENTATION = r"""
 name: by_family
-short_description: Addresses and networks by family
+short_description: Group addresses and networks by address family
 version_added: 0.1.0
 author: [Holdfast founders (@holdfast)]
 description:
-  - Sorts addresses and networks into C(ip) and C(ip6), the words that nftables has for the families.
-  - Netmasks and ranges become networks in CIDR notation. An entry that another one contains is dropped.
+  - Groups addresses and networks under C(ip) and C(ip6), the nftables names of the address families.
+  - Netmasks and ranges are converted to CIDR notation. An entry that is contained in another one is dropped.
 options:
   _input:
     description: Addresses and networks.
@@ -29,7 +29,7 @@ EXAMPLES = r"""
 
 RETURN = r"""
 _value:
-  description: The keys C(ip) and C(ip6), each only where there is something, with a list in the given order.
+  description: A list in input order for each of the keys C(ip) and C(ip6). A family without entries is omitted.
   type: dict
 """
 
@@ -43,21 +43,21 @@ from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems i
 
 
 def by_family(sources: Iterable[str]) -> dict[str, list[str]]:
-    """Sort sources into {ip: [...], ip6: [...]}. Raises AnsibleFilterError for what is neither address nor network."""
+    """Group sources into {ip: [...], ip6: [...]}. Raises AnsibleFilterError for an invalid address or network."""
     try:
-        found = [one for source in sources for one in networks.parse(source, "", strict=False)]
+        parsed = [network for source in sources for network in networks.parse(source, "", strict=False)]
     except UnfitError as error:
         raise AnsibleFilterError(f"by_family: {error.args[1]!r} is neither an address nor a network") from None
-    kept = set(networks.merged(found))
+    kept = set(networks.merged(parsed))
     families: dict[str, list[str]] = {}
-    for source in dict.fromkeys(one for one in found if one in kept):
+    for source in dict.fromkeys(network for network in parsed if network in kept):
         families.setdefault("ip6" if ":" in source else "ip", []).append(source)
     return families
 
 
 class FilterModule:
-    """Ansible's way to find the filter."""
+    """Ansible filter plugin."""
 
     def filters(self) -> dict[str, Callable[..., Any]]:
-        """Name the filter."""
+        """Return the filters by name."""
         return {"by_family": by_family}

@@ -1,21 +1,21 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The URLs of a service on its hosts."""
+"""Build the URLs of a service on its hosts."""
 
 from __future__ import annotations
 
 DOCUMENTATION = r"""
 name: endpoints
-short_description: The URLs of a service on its hosts
+short_description: Build the URLs of a service on its hosts
 version_added: 0.1.0
 author: [Holdfast founders (@holdfast)]
 description:
-  - Makes C(https://address:port) of each host. IPv6 addresses get their brackets.
+  - Returns C(https://address:port) for each host. IPv6 addresses are enclosed in brackets.
 positional: port
 options:
   _input:
-    description: Hosts as P(holdfast.platform.hosts#lookup) gives them.
+    description: Hosts as returned by P(holdfast.platform.hosts#lookup).
     type: list
     elements: dict
     required: true
@@ -26,7 +26,7 @@ options:
 """
 
 EXAMPLES = r"""
-- name: Show where etcd answers
+- name: Show the etcd endpoints
   ansible.builtin.debug:
     msg: "{{ lookup('holdfast.platform.hosts', 'etcd') | holdfast.platform.endpoints(2379) }}"
 """
@@ -45,7 +45,7 @@ from ansible.errors import AnsibleFilterError
 
 
 def endpoints(hosts: Iterable[Mapping[str, Any]], port: int) -> list[str]:
-    """Make a URL of each host's address and port. Raises AnsibleFilterError for a host without a usable address."""
+    """Return a URL for each host. Raises AnsibleFilterError for a host without a valid address."""
     urls = []
     for host in hosts:
         try:
@@ -57,8 +57,8 @@ def endpoints(hosts: Iterable[Mapping[str, Any]], port: int) -> list[str]:
 
 
 class FilterModule:
-    """Ansible's way to find the filter."""
+    """Ansible filter plugin."""
 
     def filters(self) -> dict[str, Callable[..., Any]]:
-        """Name the filter."""
+        """Return the filters by name."""
         return {"endpoints": endpoints}

@@ -1,26 +1,26 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A list, also of a text where a list belongs."""
+"""Convert a comma-separated string to a list."""
 
 from __future__ import annotations
 
 DOCUMENTATION = r"""
 name: listed
-short_description: A list, also of a text where a list belongs
+short_description: Convert a comma-separated string to a list
 version_added: 0.1.0
 author: [Holdfast founders (@holdfast)]
 description:
-  - Returns a list as it is, and of a text its parts between commas. Without it a text is a list of letters.
+  - Returns a list unchanged, and splits a string at commas. Without it, Jinja treats a string as a list of characters.
 options:
   _input:
-    description: A list or a text.
+    description: A list or a string.
     type: raw
     required: true
 """
 
 EXAMPLES = r"""
-- name: Show the servers of an inventory that says `servers=10.0.0.1,10.0.0.2`
+- name: Show the servers of an inventory that sets `servers=10.0.0.1,10.0.0.2`
   ansible.builtin.debug:
     msg: "{{ servers | holdfast.platform.listed | join(' ') }}"
 """
@@ -39,8 +39,8 @@ from ansible_collections.holdfast.platform.plugins.plugin_utils._site.inputs imp
 
 
 class FilterModule:
-    """Ansible's way to find the filter."""
+    """Ansible filter plugin."""
 
     def filters(self) -> dict[str, Callable[..., Any]]:
-        """Name the filter."""
+        """Return the filters by name."""
         return {"listed": listed}

@@ -1,13 +1,13 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The public part of a private key."""
+"""Derive the public key from a private key."""
 
 from __future__ import annotations
 
 DOCUMENTATION = r"""
 name: public_key
-short_description: The public part of a private key in PEM
+short_description: Derive the public key from a PEM private key
 version_added: 0.1.0
 author: [Holdfast founders (@holdfast)]
 description:
@@ -20,7 +20,7 @@ options:
 """
 
 EXAMPLES = r"""
-- name: Show what tokens of service accounts are checked with
+- name: Show the key that verifies service account tokens
   ansible.builtin.debug:
     msg: "{{ lookup('holdfast.platform.secret', 'kubernetes/service_account') | holdfast.platform.public_key }}"
 """
@@ -40,7 +40,7 @@ from ansible_collections.holdfast.platform.plugins.plugin_utils._pki import auth
 
 
 def public_key(private: str) -> str:
-    """The public part of a private key. Raises AnsibleFilterError when it is none."""
+    """Return the public key of a private key. Raises AnsibleFilterError for an invalid key."""
     try:
         return authority.public_part(str(private))
     except authority.PkiError as error:
@@ -48,8 +48,8 @@ def public_key(private: str) -> str:
 
 
 class FilterModule:
-    """Ansible's way to find the filter."""
+    """Ansible filter plugin."""
 
     def filters(self) -> dict[str, Callable[..., Any]]:
-        """Name the filter."""
+        """Return the filters by name."""
         return {"public_key": public_key}

@@ -47,8 +47,8 @@ from ansible_collections.holdfast.platform.plugins.plugin_utils._monitoring.rule
 
 
 class FilterModule:
-    """Ansible's way to find the filter."""
+    """Ansible filter plugin."""
 
     def filters(self) -> dict[str, Callable[..., Any]]:
-        """Name the filter."""
+        """Return the filters by name."""
         return {"runbook_links": relinked}

@@ -1,38 +1,38 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Hosts in an order that spreads them over the zones."""
+"""Order hosts round-robin across zones."""
 
 from __future__ import annotations
 
 DOCUMENTATION = r"""
 name: spread
-short_description: Hosts in turn over the zones
+short_description: Order hosts round-robin across zones
 version_added: 0.1.0
 author: [Holdfast founders (@holdfast)]
 description:
-  - Orders hosts so that they come from each zone in turn. The first two are in two zones, the first three in three, as
-    far as there are zones. Hosts of a zone come in the order of their addresses.
+  - Takes one host from each zone in turn. The first two hosts are in two zones and the first three in three, if there
+    are enough zones. Within a zone, hosts are sorted by address.
 options:
   _input:
-    description: Hosts with C(address) and C(zone), as P(holdfast.platform.hosts#lookup) gives them.
+    description: Hosts with C(address) and C(zone), as returned by P(holdfast.platform.hosts#lookup).
     type: list
     elements: dict
     required: true
   first:
-    description: The zone to begin with, such as the own one, whose hosts are near. The others follow by name.
+    description: The zone to start with, such as the local zone. The other zones follow in name order.
     type: str
 """
 
 EXAMPLES = r"""
-- name: Name two members in two zones, one of them near
+- name: Select two members in different zones, one of them in the local zone
   ansible.builtin.debug:
     msg: "{{ (lookup('holdfast.platform.hosts', 'etcd') | holdfast.platform.spread(zone))[:2] }}"
 """
 
 RETURN = r"""
 _value:
-  description: The same hosts in another order.
+  description: The same hosts, reordered.
   type: list
   elements: dict
 """
@@ -46,7 +46,7 @@ from ansible.errors import AnsibleFilterError
 
 
 def spread(hosts: Iterable[Mapping[str, Any]], first: str | None = None) -> list[Mapping[str, Any]]:
-    """Order hosts by turns of their zones. Raises AnsibleFilterError for a host without address or zone."""
+    """Order hosts round-robin by zone. Raises AnsibleFilterError for a host without an address or zone."""
     zones: dict[str, list[tuple[int, Mapping[str, Any]]]] = {}
     for host in hosts:
         try:
@@ -59,8 +59,8 @@ def spread(hosts: Iterable[Mapping[str, Any]], first: str | None = None) -> list
 
 
 class FilterModule:
-    """Ansible's way to find the filter."""
+    """Ansible filter plugin."""
 
     def filters(self) -> dict[str, Callable[..., Any]]:
-        """Name the filter."""
+        """Return the filters by name."""
         return {"spread": spread}

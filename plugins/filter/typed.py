@@ -13,8 +13,8 @@ author: [Holdfast founders (@holdfast)]
 description:
   - Converts a variable to the type that C(types) in the role's descriptor declares for it, and checks its range.
   - A partial map is merged with the variable's default, and an unknown key is an error.
-  - The site plugin makes the same checks when it reads the inventory. This filter also covers values that only a run
-    knows, such as templates and vaulted values.
+  - The site plugin makes the same checks when it reads the inventory. This filter also covers values that are only
+    known at run time, such as templates and vaulted values.
 positional: variable
 options:
   _input:
@@ -60,8 +60,8 @@ def typed(value: Any, variable: str) -> Any:
 
 
 class FilterModule:
-    """Ansible's way to find the filter."""
+    """Ansible filter plugin."""
 
     def filters(self) -> dict[str, Callable[..., Any]]:
-        """Name the filter."""
+        """Return the filters by name."""
         return {"typed": typed}

@@ -1,18 +1,18 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Settings of a site, which win over those of a role, unless the role can't work with others than its own."""
+"""Reject site settings that override a setting that the role reserves."""
 
 from __future__ import annotations
 
 DOCUMENTATION = r"""
 name: unreserved
-short_description: A site's own settings of a program, refused where a role needs its own
+short_description: Reject site settings that override a setting that the role reserves
 version_added: 0.1.0
 author: [Holdfast founders (@holdfast)]
 description:
-  - Returns the settings as they are when none of them differs from what the role has to set itself.
-  - Fails with the names of all that do. Values are not shown, since some are secrets.
+  - Returns the settings unchanged if none of them conflicts with a value that the role must set itself.
+  - Otherwise fails with the names of all conflicting settings. Values are not shown, because some are secrets.
 positional: variable, own
 options:
   _input:
@@ -20,18 +20,18 @@ options:
     type: dict
     required: true
   variable:
-    description: The variable that they stand in, for the message.
+    description: The name of the variable that contains the settings, for the error message.
     type: str
     required: true
   own:
-    description: What the role sets itself, by name. Upper and lower case are the same, and so are
-      nested and dotted names.
+    description: The settings that the role reserves, by name. Names are case-insensitive, and nested and dotted names
+      are equivalent.
     type: dict
     required: true
 """
 
 EXAMPLES = r"""
-- name: Refuse another port than the site's
+- name: Reject a port override in the Redis settings
   ansible.builtin.debug:
     msg: "{{ {'maxclients': 100} | holdfast.platform.unreserved('redis_settings', {'port': 0}) }}"
 """
@@ -51,34 +51,36 @@ from ansible_collections.holdfast.platform.plugins.module_utils._postgresql.guc 
 
 
 def unreserved(settings: Mapping[str, Any], variable: str, own: Mapping[str, Any]) -> Mapping[str, Any]:
-    """Return the settings. Raises AnsibleFilterError for those that the role has otherwise."""
+    """Return the settings. Raises AnsibleFilterError if any of them conflicts with a reserved setting."""
     reserved = {str(name).lower(): value for name, value in own.items()}
-    wrong = [
+    conflicts = [
         f"{variable}.{name}"
         for name, value in settings.items()
         if str(name).lower() in reserved and not same(value, reserved[str(name).lower()])
     ]
-    wrong += [
+    conflicts += [
         f"{variable}.{path}"
         for name, value in settings.items()
         for path in _nested(name, value)
         if path.lower() in reserved
     ]
-    if wrong:
-        raise AnsibleFilterError(f"{', '.join(wrong)}: the role sets this itself, and needs it so; take it out")
+    if conflicts:
+        raise AnsibleFilterError(
+            f"{', '.join(conflicts)}: reserved by the role, which requires its own value; remove it"
+        )
     return settings
 
 
 def _nested(name: Any, value: Any) -> Iterator[str]:
-    """Yield the dotted names below a setting: `path: {data: x}` is another spelling of `path.data`."""
-    for key, one in value.items() if isinstance(value, Mapping) else ():
+    """Yield the dotted names nested in a setting: `path: {data: x}` is equivalent to `path.data`."""
+    for key, child in value.items() if isinstance(value, Mapping) else ():
         yield f"{name}.{key}"
-        yield from _nested(f"{name}.{key}", one)
+        yield from _nested(f"{name}.{key}", child)
 
 
 class FilterModule:
-    """Ansible's way to find the filter."""
+    """Ansible filter plugin."""
 
     def filters(self) -> dict[str, Callable[..., Any]]:
-        """Name the filter."""
+        """Return the filters by name."""
         return {"unreserved": unreserved}

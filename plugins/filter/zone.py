@@ -1,24 +1,24 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The zone of an address."""
+"""Find the zone of an address."""
 
 from __future__ import annotations
 
 DOCUMENTATION = r"""
 name: zone
-short_description: The zone that an address belongs to
+short_description: Find the zone that an address belongs to
 version_added: 0.1.0
 author: [Holdfast founders (@holdfast)]
 description:
-  - Finds the zone whose network holds an address, such as one that a cluster's own tools named.
+  - Finds the zone whose network contains an address, such as one reported by a cluster's own tools.
 options:
   _input:
     description: An address.
     type: str
     required: true
   zones:
-    description: The zones' networks, as in V(site_zones), one network or a mapping of one for each tier.
+    description: The networks of each zone, as in V(site_zones). A zone has one network, or a mapping with one per tier.
     type: dict
     required: true
 """
@@ -43,21 +43,21 @@ from ansible.errors import AnsibleFilterError
 
 
 def zone(address: str, zones: Mapping[str, str | Mapping[str, str]]) -> str:
-    """Find the zone of an address. Raises AnsibleFilterError for no address, and for one that is in no zone."""
+    """Return the zone of an address. Raises AnsibleFilterError if the address is invalid or not in any zone."""
     try:
-        wanted = ip_address(address)
+        parsed = ip_address(address)
     except ValueError as error:
         raise AnsibleFilterError(f"zone: {address!r} is not an address") from error
-    for name, given in zones.items():
-        for network in [given] if isinstance(given, str) else given.values():
-            if wanted in ip_network(network, strict=False):
+    for name, cidr in zones.items():
+        for network in [cidr] if isinstance(cidr, str) else cidr.values():
+            if parsed in ip_network(network, strict=False):
                 return str(name)
-    raise AnsibleFilterError(f"zone: {address} is in none of the zones {', '.join(zones)}")
+    raise AnsibleFilterError(f"zone: {address} is not in any of the zones {', '.join(zones)}")
 
 
 class FilterModule:
-    """Ansible's way to find the filter."""
+    """Ansible filter plugin."""
 
     def filters(self) -> dict[str, Callable[..., Any]]:
-        """Name the filter."""
+        """Return the filters by name."""
         return {"zone": zone}

@@ -5,23 +5,23 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 name: site
-short_description: Hosts, groups, addresses and ports of a site from one short file
+short_description: Build a site's hosts, groups, addresses and ports from one file
 version_added: 0.1.0
 author: [Holdfast founders (@holdfast)]
 description:
-  - Reads C(site.yml), which names a site's zones and their networks, its pools of hosts and the services that these
-    carry.
+  - Reads C(site.yml), which defines a site's zones and their networks, its host pools and the services that each pool
+    runs.
   - Every host gets the variables C(ansible_host), C(address), C(zone), C(tier) and C(pool), and is in one group for
     each of its services and in C(zone_<zone>), C(pool_<pool>) and C(tier_<tier>).
   - All hosts get C(site_name), C(site_domain), C(site_directory), C(site_network), C(site_zones), C(site_admin) and
     C(site_ports).
-  - The group C(site_plan) has no hosts. Its variable tells lookups who is in the site, also where a controller leaves
-    hosts out of a run.
-  - What can't work is refused, with file, key, value, reason and fix of every problem; for instance an unknown
-    service, a duplicate host or address, overlapping networks, an address outside of its zone, two services on one
-    port, an even quorum, or one with its majority in a single zone.
-  - A lab's hosts are generated. Their addresses move to the network of the running lab that E(HOLDFAST_LAB) names,
-    whose state is below E(HOLDFAST_LAB_HOME).
+  - The group C(site_plan) has no hosts. Its variable lists the site's hosts for lookups, even when a controller omits
+    hosts from a run.
+  - An invalid site is rejected, with the file, key, value, cause and fix of every problem. Examples are an unknown
+    service, a duplicate host or address, overlapping networks, an address outside its zone, two services on one port,
+    an even number of voters, and a quorum majority in a single zone.
+  - Lab hosts are generated. Their addresses are moved to the network of the running lab that E(HOLDFAST_LAB) selects.
+    The lab's state is in E(HOLDFAST_LAB_HOME).
 requirements: [jsonschema, netaddr]
 options:
   plugin:
@@ -38,7 +38,7 @@ options:
     type: str
     required: true
   backups:
-    description: Whether the site wants copies of its data. Then a site without a C(backup_store) causes a warning.
+    description: Whether the site needs backups. If so, a site without a C(backup_store) causes a warning.
     type: bool
     default: true
   lab:
@@ -46,24 +46,24 @@ options:
     type: bool
     default: false
   network:
-    description: The network that holds every zone. A lab needs a C(/16).
+    description: The network that contains all zones. A lab needs a C(/16).
     type: str
   admin:
-    description: The addresses and networks that administrators come from.
+    description: The addresses and networks that administrators connect from.
     type: list
     elements: str
   zones:
-    description: The failure zones, each with C(cidr), one network or a mapping of one for each tier.
+    description: The failure domains. Each has C(cidr), which is one network or a mapping with one network per tier.
     type: dict
     required: true
   pools:
     description:
-      - Sets of like hosts, each with C(tier), C(services), C(vars) and either C(hosts) (a list of C(name), C(zone),
+      - Sets of similar hosts, each with C(tier), C(services), C(vars) and either C(hosts) (a list of C(name), C(zone),
         C(address), C(vars)) or, in a lab, C(generate) (C(zones), C(per_zone), C(first)).
     type: dict
     required: true
   ports:
-    description: Ports that differ from the catalogue's, as C(service), C(port name), C(number).
+    description: Overrides of the catalog's default ports, as C(service), C(port name), C(number).
     type: dict
 """
 
@@ -123,7 +123,7 @@ try:
     from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems import InvalidError, read
 
     LACKING = None
-except ImportError as problem:  # Ansible passes over a plugin that can't be loaded
+except ImportError as problem:  # Ansible skips a plugin that fails to load
     LACKING = problem
 
 REQUIREMENTS = Path(__file__).parents[2] / "requirements.txt"
@@ -132,21 +132,21 @@ NAMES = ("site.yml", "site.yaml")
 
 
 def _meant(path: Path) -> bool:
-    """Tell whether a file of another name is a site file."""
+    """Return whether a file is a site file by its content, whatever its name."""
     if path.suffix.lower() not in (".yml", ".yaml"):
         return False
     return re.search(rb"^plugin:\s*[\"']?holdfast\.platform\.site\b", path.read_bytes(), re.MULTILINE) is not None
 
 
 class NoSiteError(AnsibleParserError):
-    """The file is an ordinary inventory, or another plugin's."""
+    """The file is an ordinary inventory, or belongs to another plugin."""
 
 
 class InventoryModule(BaseInventoryPlugin):
-    """Put a site into Ansible's inventory."""
+    """Load a site into Ansible's inventory."""
 
     NAME = "holdfast.platform.site"
-    # Templates in the operator's own variables work: the site file is as much theirs as group_vars are.
+    # Allow templates in the operator's variables: the site file is as trusted as group_vars.
     trusted_by_default = True
 
     def verify_file(self, path: str) -> bool:
@@ -159,10 +159,10 @@ class InventoryModule(BaseInventoryPlugin):
         except NoSiteError:
             raise
         except ImportError as error:
-            self.display.error(f"{error}: this controller lacks a Python package; pip install -r {REQUIREMENTS}")
+            self.display.error(f"{error}: a Python package is missing on the controller; pip install -r {REQUIREMENTS}")
             raise SystemExit(1) from None
         except Exception as error:
-            # Ansible would warn and go on without the site's hosts: a run that does nothing, and is fine.
+            # Ansible would only warn and continue without the site's hosts, so the run would do nothing and succeed.
             self.display.error(error)
             raise SystemExit(1) from None
 
@@ -170,19 +170,19 @@ class InventoryModule(BaseInventoryPlugin):
         if LACKING:
             raise LACKING
         if Path(path).name not in NAMES:
-            raise AnsibleParserError(f"{path}: has another name; name it site.yml, in a directory of its own")
+            raise AnsibleParserError(f"{path}: invalid name for a site file; name it site.yml, in its own directory")
         directory = Path(path).parent.resolve()
-        other = inventory.groups["all"].get_vars()
-        if other.get("site_directory", str(directory)) != str(directory):
+        existing = inventory.groups["all"].get_vars()
+        if existing.get("site_directory", str(directory)) != str(directory):
             raise AnsibleParserError(
-                f"{path}: this run has the site {other['site_name']} of {other['site_directory']} already, and the two "
-                "would become one; run once for each site"
+                f"{path}: this run already has the site {existing['site_name']} from {existing['site_directory']}, "
+                "and the two sites would be merged; run once for each site"
             )
         try:
             services_catalogue.bring(directory / "roles")
             document, catalogue = read(Path(path)), services_catalogue.load()
             if not document.keys() & {"zones", "pools"} and "holdfast" not in str(document.get("plugin")):
-                raise NoSiteError(f"{path}: is no site file")
+                raise NoSiteError(f"{path}: is not a site file")
             site = model.build(document, catalogue, path, self._inner(directory))
             groups = {*inventory.groups, *catalogue.services, *site.children, *site.variables}
             hosts = {*inventory.hosts, *(host.name for host in site.hosts)}
@@ -193,53 +193,57 @@ class InventoryModule(BaseInventoryPlugin):
                 site = model.rebase(site, str(lab.state.get("network")))
         except InvalidError as error:
             count = len(error.problems)
-            what = "a problem" if count == 1 else f"{count} problems"
-            raise AnsibleParserError(f"{what} in the site model:\n{error}") from None
+            summary = "a problem" if count == 1 else f"{count} problems"
+            raise AnsibleParserError(f"{summary} in the site model:\n{error}") from None
         sources = {parent for source in inventory.processed_sources for parent in Path(str(source)).resolve().parents}
-        if found := sorted(map(str, sources & {directory / "secrets", directory / "roles"})):
+        if misparsed := sorted(map(str, sources & {directory / "secrets", directory / "roles"})):
             self.display.warning(
-                f"Ansible took {' and '.join(found)} for inventories, and made groups of the names in there: "
-                f"give the file, -i {path}, and not its directory, or set ignore_patterns (docs/site.md)"
+                f"Ansible parsed {' and '.join(misparsed)} as inventory sources, and created groups from their "
+                f"contents: pass the file, -i {path}, instead of its directory, or set ignore_patterns (docs/site.md)"
             )
-        for used, users in model.without_used(site, catalogue).items():
+        for dependency, dependents in model.without_used(site, catalogue).items():
             self.display.warning(
-                f"{path}: {', '.join(users)}: can't do without {used}, which no host has; no run could restart a member"
+                f"{path}: {', '.join(dependents)}: requires {dependency}, which no host runs; "
+                "members cannot be restarted"
             )
         if document.get("backups", True) and (services := model.without_copies(site, catalogue)):
             self.display.warning(
-                f"{path}: nothing keeps copies of {', '.join(services)}: give hosts the service backup_store, "
-                "or say `backups: false`"
+                f"{path}: no backups are configured for {', '.join(services)}: add the service backup_store to a pool, "
+                "or set `backups: false`"
             )
         inventory.add_group(PLAN)
         inventory.set_variable(PLAN, PLAN, self._plan(site, directory, catalogue))
         self._fill(site, directory, lab)
-        # Empty ones as well: Ansible warns of a play whose group nobody knows.
+        # Add empty groups too: Ansible warns about a play for an unknown group.
         for service in sorted(catalogue.services.keys() - inventory.hosts.keys()):
             inventory.add_group(service)
         variables = lab.variables() if lab else {}
         store.preload(directory, {"site_name": site.name, **variables}, loader)
 
     def _inner(self, directory: Path) -> dict[str, list[str]]:
-        """The networks of pods and of their services, by variable: none where group_vars can't be read yet."""
+        """Return the pod and service networks by variable, or nothing if group_vars cannot be read yet."""
         networks = {"site_pod_network": POD_NETWORK, "site_service_network": SERVICE_NETWORK}
         try:
-            known = store.of_all_hosts(directory, {}, self.loader)
-            templar = Templar(self.loader, variables=known)
-            given = {name: templar.template(known.get(name, default)) for name, default in networks.items()}
+            variables = store.of_all_hosts(directory, {}, self.loader)
+            templar = Templar(self.loader, variables=variables)
+            values = {name: templar.template(variables.get(name, default)) for name, default in networks.items()}
         except AnsibleError:
             return {}
-        return {name: inputs.listed(value) for name, value in given.items()}
+        return {name: inputs.listed(value) for name, value in values.items()}
 
     def _plan(self, site: model.Site, directory: Path, catalogue: services_catalogue.Catalogue) -> dict[str, Any]:
-        """What a run has to know of the site when a controller hands it a part of this inventory, and no plugin."""
+        """Return the site data that a run needs if a controller passes it a partial inventory without this plugin."""
         plan = site.plan()
         for host in site.hosts:
             files = {}
-            with contextlib.suppress(AnsibleError):  # Ansible tells it when it reads the file itself
+            with contextlib.suppress(AnsibleError):  # Ansible reports the error when it reads the file itself
                 files = VarsModule().get_vars(self.loader, str(directory), [Host(host.name)])
             plan["hosts"][host.name] = {**host.variables, **files, **plan["hosts"][host.name]}
-        carried = model.carried_by(site)
-        return {**plan, "services": sorted(name for name, one in catalogue.services.items() if one.concerns(carried))}
+        deployed = model.carried_by(site)
+        return {
+            **plan,
+            "services": sorted(name for name, service in catalogue.services.items() if service.concerns(deployed)),
+        }
 
     def _fill(self, site: model.Site, directory: Path, lab: site_lab.Lab | None) -> None:
         inventory = self.inventory
@@ -255,7 +259,7 @@ class InventoryModule(BaseInventoryPlugin):
             shared["site_network"] = site.network
         for name, value in (shared | (lab.variables() if lab else {})).items():
             inventory.set_variable("all", name, value)
-        # Parents first: a host that joins a group then takes its place in all of them at once.
+        # Add parent groups first, so that a host added to a group joins all of its ancestors at once.
         for group, children in site.children.items():
             inventory.add_group(group)
             for child in children:
@@ -268,22 +272,22 @@ class InventoryModule(BaseInventoryPlugin):
         pools = {pool: self._of_pool(site, directory, pool) for pool in {host.pool for host in site.hosts}}
         for host in site.hosts:
             inventory.add_host(host.name)
-            own = {**pools[host.pool], **host.variables}
-            for name, value in {"ansible_host": host.address, **own, "address": host.address}.items():
+            host_vars = {**pools[host.pool], **host.variables}
+            for name, value in {"ansible_host": host.address, **host_vars, "address": host.address}.items():
                 inventory.set_variable(host.name, name, value)
             inventory.add_child(f"zone_{host.zone}", host.name)
             inventory.add_child(f"pool_{host.pool}", host.name)
 
     def _of_pool(self, site: model.Site, directory: Path, pool: str) -> dict[str, Any]:
-        """The pool's own variables that each of its hosts needs: group_vars/all wins over those of a plugin's group.
+        """Return the pool variables to set on each host, because group_vars/all overrides a plugin's group variables.
 
-        The pool's own file in group_vars is as near, and goes on winning.
+        Variables in the pool's own group_vars file are omitted, so that this file keeps its precedence.
         """
         group = f"pool_{pool}"
-        own = {name: value for name, value in site.variables[group].items() if name not in model.OWN}
-        if not own:
+        pool_vars = {name: value for name, value in site.variables[group].items() if name not in model.OWN}
+        if not pool_vars:
             return {}
-        with contextlib.suppress(AnsibleError):  # Ansible tells it when it reads the file itself
+        with contextlib.suppress(AnsibleError):  # Ansible reports the error when it reads the file itself
             for name in store.group_vars(directory, group, self.loader):
-                own.pop(name, None)
-        return own
+                pool_vars.pop(name, None)
+        return pool_vars

@@ -7,13 +7,13 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 name: clients
-short_description: The users that other services need at a service
+short_description: The user accounts that other services need on a service
 version_added: 0.1.0
 author: [Holdfast founders (@holdfast)]
 description:
-  - Asks the catalogue which services of this inventory declare that they use the service, and gives a user for each.
-  - The password is a secret of the client, read as P(holdfast.platform.secret#lookup) reads it. One that alternates
-    stands for two users, C(<client>) and C(<client>_b); the one that may not log in has no password.
+  - Returns a user for each service in this inventory whose descriptor declares that it uses the service.
+  - The password is a secret of the client, read as by P(holdfast.platform.secret#lookup). An alternating secret has two
+    users, C(<client>) and C(<client>_b). The user whose login is disabled has no password.
 options:
   _terms:
     description: The service that is used.
@@ -31,8 +31,8 @@ EXAMPLES = r"""
 RETURN = r"""
 _raw:
   description:
-    - One item, which is the list of users, each with C(name) (the client service), C(password) unless it may not log
-      in, C(prefixes) and C(forget).
+    - One item, the list of users. Each has C(name) (the client service), C(password) unless its login is disabled,
+      C(prefixes) and C(forget).
   type: list
   elements: list
 """
@@ -56,11 +56,11 @@ class LookupModule(LookupBase):
     def run(
         self, terms: list[str], variables: dict[str, Any] | None = None, **kwargs: Any
     ) -> list[list[dict[str, Any]]]:
-        """Return a list that holds the list of users."""
+        """Return the list of users as a single item."""
         self.set_options(var_options=variables, direct=kwargs)
         variables = variables or {}
         if len(terms) != 1:
-            raise AnsibleError(f"give one service, not {len(terms)} terms")
+            raise AnsibleError(f"expected one service, got {len(terms)} terms")
         try:
             catalogue = services_catalogue.load(check=False)
             catalogue.service(str(terms[0]))

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Read files of other programs that the inventory names."""
+"""Read third-party files that the inventory refers to."""
 
 from __future__ import annotations
 
@@ -61,8 +61,8 @@ class LookupModule(LookupBase):
     def run(self, terms: list[Any], variables: dict[str, Any] | None = None, **kwargs: Any) -> list[dict[str, Any]]:
         """Return the documents."""
         self.set_options(var_options=variables, direct=kwargs)
-        known = variables or {}
-        directory = Path(self._templar.template(known.get("site_directory") or known.get("inventory_dir") or "."))
+        scope = variables or {}
+        directory = Path(self._templar.template(scope.get("site_directory") or scope.get("inventory_dir") or "."))
         patterns = [str(pattern) for term in terms for pattern in listed(term)]
         try:
             files = documents.find(patterns, directory, self.get_option("variable"))

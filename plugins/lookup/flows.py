@@ -1,32 +1,31 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Look up what the current host accepts."""
+"""Look up the inbound connections that the current host must accept."""
 
 from __future__ import annotations
 
 DOCUMENTATION = r"""
 name: flows
-short_description: The connections that the current host has to accept
+short_description: The inbound connections that the current host must accept
 version_added: 0.1.0
 author: [Holdfast founders (@holdfast)]
 description:
-  - Takes the flows that the descriptors of the host's services declare, and puts the addresses of the inventory in
-    their place.
-  - A host's services are its groups that the catalogue knows, and those that are everywhere.
-  - Reads the inventory alone. Administrators come from V(site_admin), clients from V(site_clients), by default from
-    everywhere; a tier is the group C(tier_<tier>), or all hosts
-    whose V(tier) says so.
-  - Fails when two services of the host listen on one port.
+  - Takes the flows declared in the descriptors of the host's services, and resolves their sources to addresses from
+    the inventory.
+  - A host's services are those of its groups that are in the catalog, plus the services that run on every host.
+  - Reads only the inventory. Administrators are V(site_admin). Clients are V(site_clients), by default any address. A
+    tier is the group C(tier_<tier>), or all hosts with that V(tier).
+  - Fails if two services on the host listen on the same port.
 options:
   _terms:
-    description: None.
+    description: Takes no terms.
     type: list
     elements: str
 """
 
 EXAMPLES = r"""
-- name: Show what this host accepts
+- name: Show the inbound flows of this host
   ansible.builtin.debug:
     msg: "{{ lookup('holdfast.platform.flows') }}"
 """
@@ -34,9 +33,9 @@ EXAMPLES = r"""
 RETURN = r"""
 _raw:
   description:
-    - One item, which is the list of flows. With C(query), take its first item.
-    - A flow has C(service), C(port_name), C(port), C(protocol) and C(sources), the addresses and networks that may
-      connect, in order, none of them within another. A port that nobody may connect to is not in the list.
+    - One item, the list of flows. With C(query), take the first item.
+    - A flow has C(service), C(port_name), C(port), C(protocol) and C(sources), the sorted, non-overlapping addresses
+      and networks that may connect. A port without allowed sources is omitted.
     - The C(port) of a range is a string such as V(6000-6500).
   type: list
   elements: list
@@ -61,15 +60,15 @@ class LookupModule(LookupBase):
     def run(
         self, terms: list[str], variables: dict[str, Any] | None = None, **kwargs: Any
     ) -> list[list[dict[str, Any]]]:
-        """Return a list that holds the list of flows."""
+        """Return the list of flows as a single item."""
         self.set_options(var_options=variables, direct=kwargs)
         if terms:
-            raise AnsibleError(f"takes no terms, not {len(terms)}: the flows are those of the current host")
+            raise AnsibleError(f"expected no terms, got {len(terms)}: this lookup returns the current host's flows")
         try:
             catalogue = services_catalogue.load(check=False)
             inventory = Inventory(variables or {}, self._templar)
             services = inventory.carried(catalogue)
-            found = flows.inbound(catalogue, inventory, services, inventory.overrides())
+            inbound = flows.inbound(catalogue, inventory, services, inventory.overrides())
         except InvalidError as error:
             raise AnsibleError(str(error)) from error
 
@@ -77,4 +76,4 @@ class LookupModule(LookupBase):
             port = catalogue.service(flow.service).ports[flow.port_name]
             return f"{flow.port}-{flow.port + port.last - port.number}" if port.last else flow.port
 
-        return [[asdict(flow) | {"port": ports(flow), "sources": list(flow.sources)} for flow in found]]
+        return [[asdict(flow) | {"port": ports(flow), "sources": list(flow.sources)} for flow in inbound]]

@@ -11,8 +11,8 @@ short_description: The hosts of a service, with address and zone
 version_added: 0.1.0
 author: [Holdfast founders (@holdfast)]
 description:
-  - Reads the inventory alone, never facts, so it gives the same list under C(--limit).
-  - Needs a V(zone) for each of these hosts, and a V(address) unless V(ansible_host) or the host's name is one.
+  - Reads only the inventory, never facts, so it returns the same list with C(--limit).
+  - Each host needs a V(zone). It also needs an V(address), unless V(ansible_host) or the host's name is an IP address.
 options:
   _terms:
     description: A service, any other group, or V(site) for all hosts.
@@ -30,9 +30,9 @@ EXAMPLES = r"""
 RETURN = r"""
 _raw:
   description:
-    - One item, which is the list of hosts, so that C(lookup) returns a list also of one host or none. With C(query),
-      take its first item.
-    - A host has C(name), C(address), C(zone) and C(fqdn), the name in V(site_domain). The list is sorted by name.
+    - One item, the list of hosts, so that C(lookup) returns a list even for one host or none. With C(query), take the
+      first item.
+    - A host has C(name), C(address), C(zone) and C(fqdn), its name in V(site_domain). The list is sorted by name.
   type: list
   elements: list
   sample: [[{name: db1, address: 172.22.0.11, zone: a, fqdn: db1.north.example.org}]]
@@ -54,10 +54,10 @@ class LookupModule(LookupBase):
     def run(
         self, terms: list[str], variables: dict[str, Any] | None = None, **kwargs: Any
     ) -> list[list[dict[str, str]]]:
-        """Return a list that holds the list of hosts."""
+        """Return the list of hosts as a single item."""
         self.set_options(var_options=variables, direct=kwargs)
         if len(terms) != 1:
-            raise AnsibleError(f"give one service or group, or 'site', not {len(terms)} terms")
+            raise AnsibleError(f"expected one service, one group or 'site', got {len(terms)} terms")
         try:
             return [Inventory(variables or {}, self._templar).hosts(str(terms[0]), catalogue.load(check=False))]
         except InvalidError as error:

@@ -1,21 +1,21 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Look up the names of services."""
+"""Look up the DNS names of services."""
 
 from __future__ import annotations
 
 DOCUMENTATION = r"""
 name: names
-short_description: The names under which services are called, and who answers
+short_description: The DNS names of services, with the addresses of their members
 version_added: 0.1.0
 author: [Holdfast founders (@holdfast)]
 description:
-  - A service whose certificates carry further names is called by these; every one of its members answers to them.
-  - Reads the catalogue and the inventory alone, never facts.
+  - The additional names in a service's certificates are the DNS names of the service. Every member serves them.
+  - Reads only the catalog and the inventory, never facts.
 options:
   _terms:
-    description: None is taken.
+    description: Takes no terms.
     type: list
     elements: str
 """
@@ -29,7 +29,7 @@ EXAMPLES = r"""
 RETURN = r"""
 _raw:
   description:
-    - One item, which is the list of names, each with C(name) and C(address); a name stands once for each member.
+    - One item, a list of entries with C(name) and C(address). A name appears once for each member.
   type: list
   elements: list
   sample: [[{name: postgresql, address: 10.77.1.11}]]
@@ -49,7 +49,7 @@ class LookupModule(SiteLookup):
     about = "the names"
 
     def found(self, services: Sequence[Service], catalogue: Catalogue, inventory: Inventory) -> list[Any]:
-        """Make the list of names."""
+        """Return the list of names."""
         return [
             {"name": name, "address": host["address"]}
             for service in services

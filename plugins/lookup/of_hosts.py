@@ -7,12 +7,12 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 name: of_hosts
-short_description: What the inventory says of other hosts of the site
+short_description: The value of an inventory variable on other hosts of the site
 version_added: 0.1.0
 author: [Holdfast founders (@holdfast)]
 description:
-  - Unlike C(hostvars) it also knows the hosts that a controller leaves out, as AWX does with disabled hosts and with
-    those of other slices.
+  - Unlike C(hostvars), this also covers hosts that a controller omits from the run, as AWX does with disabled hosts
+    and with the hosts of other job slices.
 options:
   _terms:
     description: Names of hosts.
@@ -33,7 +33,7 @@ EXAMPLES = r"""
 
 RETURN = r"""
 _raw:
-  description: One item, the values by host. A host without the variable is not in it.
+  description: One item, the values by host. Hosts without the variable are omitted.
   type: list
   elements: dict
   sample: [{db1: data, app1: app}]
@@ -52,7 +52,7 @@ class LookupModule(LookupBase):
     """`lookup('holdfast.platform.of_hosts', *hosts, variable=name)`."""
 
     def run(self, terms: list[str], variables: dict[str, Any] | None = None, **kwargs: Any) -> list[dict[str, Any]]:
-        """Return a list that holds the values by host."""
+        """Return the values by host as a single item."""
         self.set_options(var_options=variables, direct=kwargs)
         try:
             return [Inventory(variables or {}, self._templar).settings(terms, self.get_option("variable"))]

@@ -1,28 +1,28 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Write the plays of a verb, one for each service of the catalogue."""
+"""Generate the plays of an operation, one for each service in the catalog."""
 
 from __future__ import annotations
 
 DOCUMENTATION = r"""
 name: plays
-short_description: A playbook with one play for each service that has a verb
+short_description: A playbook with one play for each service that supports an operation
 version_added: 0.1.0
 author: [Holdfast founders (@holdfast)]
 description:
-  - Writes the plays into the temporary directory of the run, in the catalogue's order, and returns the file's path.
-  - So a service is part of every playbook as soon as there is its role.
-  - With the extra variable C(site_service), or with C(--tags) that are services, only their plays are there.
+  - Writes the plays in catalog order to the run's temporary directory, and returns the path of the file.
+  - A service is therefore part of every playbook as soon as its role exists.
+  - If the extra variable C(site_service) or C(--tags) selects services, only their plays are included.
 options:
   _terms:
-    description: A verb, such as V(main) or V(backup).
+    description: An operation, such as V(main) or V(backup).
     type: str
     required: true
 """
 
 EXAMPLES = r"""
-- name: Every service
+- name: Deploy every service
   ansible.builtin.import_playbook: "{{ lookup('holdfast.platform.plays', 'main') }}"
 """
 
@@ -51,24 +51,24 @@ class LookupModule(LookupBase):
     """`lookup('holdfast.platform.plays', verb)`."""
 
     def run(self, terms: list[str], variables: dict[str, Any] | None = None, **kwargs: Any) -> list[str]:  # noqa: ARG002
-        """Write the playbook, and return its path. A playbook is read before any task runs."""
+        """Write the playbook and return its path. Ansible reads playbooks before any task runs."""
         (verb,) = terms
         warm.up()
-        known = (variables or {}).get("groups", {})
-        # Where a controller has left out a whole pool, the site may have a service whose group is empty.
-        partial = PLAN in known and any(name.startswith("pool_") and not known[name] for name in known)
-        groups = [name for name, hosts in known.items() if hosts or partial]
+        all_groups = (variables or {}).get("groups", {})
+        # If a controller omitted a whole pool, the site may have a service whose group is empty.
+        partial = PLAN in all_groups and any(name.startswith("pool_") and not all_groups[name] for name in all_groups)
+        groups = [name for name, hosts in all_groups.items() if hosts or partial]
         tags = context.CLIARGS.get("tags", ())
         try:
             services = catalogue.load()
-            chosen = plays.selected(self._templar.template((variables or {}).get("site_service")), services, verb)
-            text = plays.text(verb, services, tags, groups, chosen)
+            selected = plays.selected(self._templar.template((variables or {}).get("site_service")), services, verb)
+            text = plays.text(verb, services, tags, groups, selected)
         except InvalidError as error:
             raise AnsibleError(str(error)) from error
-        if verb in plays.NAMED and not chosen and set(tags) <= {"all"} and not context.CLIARGS.get("syntax"):
-            Display().warning(f"no service is named, so {verb} does nothing; add -e site_service=NAME")
+        if verb in plays.NAMED and not selected and set(tags) <= {"all"} and not context.CLIARGS.get("syntax"):
+            Display().warning(f"no service is selected, so {verb} does nothing; add -e site_service=NAME")
         if verb == "main":
-            plays.DEPLOYED.update(chosen or services.services)
+            plays.DEPLOYED.update(selected or services.services)
         path = Path(constants.DEFAULT_LOCAL_TMP, f"{verb}.yml")
         path.write_text(text, encoding="utf-8")
         return [str(path)]

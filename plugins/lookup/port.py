@@ -11,7 +11,7 @@ short_description: The number of a service's port at this site
 version_added: 0.1.0
 author: [Holdfast founders (@holdfast)]
 description:
-  - Reads the port from the service's descriptor; the variable V(site_ports) overrides it.
+  - Reads the port from the service's descriptor. The variable V(site_ports) overrides it.
 options:
   _terms:
     description: The service, then the name of its port.
@@ -24,14 +24,14 @@ seealso:
 """
 
 EXAMPLES = r"""
-- name: Show where etcd's clients connect
+- name: Show the etcd client port
   ansible.builtin.debug:
     msg: "{{ lookup('holdfast.platform.port', 'etcd', 'client') }}"
 """
 
 RETURN = r"""
 _raw:
-  description: The port's number.
+  description: The port number.
   type: list
   elements: int
 """
@@ -50,10 +50,10 @@ class LookupModule(LookupBase):
     """`lookup('holdfast.platform.port', service, port)`."""
 
     def run(self, terms: list[str], variables: dict[str, Any] | None = None, **kwargs: Any) -> list[int]:
-        """Return the number."""
+        """Return the port number."""
         self.set_options(var_options=variables, direct=kwargs)
         if len(terms) != 2:
-            raise AnsibleError(f"give a service and the name of one of its ports, not {len(terms)} terms")
+            raise AnsibleError(f"expected a service and one of its port names, got {len(terms)} terms")
         service, port = map(str, terms)
         try:
             overrides = Inventory(variables or {}, self._templar).overrides()

@@ -7,12 +7,12 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 name: public_keys
-short_description: The public parts of an SSH key of the site
+short_description: The public keys of an SSH key secret of the site
 version_added: 0.1.0
 author: [Holdfast founders (@holdfast)]
 description:
-  - Those of every version that is in use or comes into use, the current one first. So what a server takes is right in
-    any phase of the key's rotation.
+  - Returns the public key of every version that is in use or about to be, the current version first. A server
+    therefore accepts the right keys in every phase of a rotation.
 options:
   _terms:
     description: The secret, C(owner/name).
@@ -20,13 +20,13 @@ options:
     elements: str
     required: true
   version:
-    description: The version to look up instead. Empty when the secret does not have it.
+    description: Return only this version. The list is empty if the secret has no such version.
     type: str
     choices: [current, next, previous, retired]
 """
 
 EXAMPLES = r"""
-- name: Show the keys that the user of the run may log in with
+- name: Show the authorized keys of the deploy user
   ansible.builtin.debug:
     msg: "{{ lookup('holdfast.platform.public_keys', 'base/deploy_key') }}"
 """
@@ -56,11 +56,11 @@ class LookupModule(LookupBase):
     """`lookup('holdfast.platform.public_keys', 'base/deploy_key')`."""
 
     def run(self, terms: list[str], variables: dict[str, Any] | None = None, **kwargs: Any) -> list[list[str]]:
-        """Return a list that holds the list."""
+        """Return the list of keys as a single item."""
         self.set_options(var_options=variables, direct=kwargs)
         variables = variables or {}
         if len(terms) != 1:
-            raise AnsibleError("public_keys: give one secret, such as base/deploy_key")
+            raise AnsibleError("public_keys: expected one secret, such as base/deploy_key")
         check = bool(self._templar.template(variables.get("ansible_check_mode", False)))
         try:
             owner, name = split_path(terms[0])

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Look up who may connect to a port."""
+"""Look up the sources that may connect to a port."""
 
 from __future__ import annotations
 
@@ -11,9 +11,9 @@ short_description: The addresses that may connect to a port of a service
 version_added: 0.1.0
 author: [Holdfast founders (@holdfast)]
 description:
-  - Takes the flows that the service's descriptor declares for the port, and puts the addresses of the inventory in
-    their place.
-  - Reads the inventory alone, as P(holdfast.platform.flows#lookup) does.
+  - Takes the flows that the service's descriptor declares for the port, and resolves their sources to addresses from
+    the inventory.
+  - Reads only the inventory, like P(holdfast.platform.flows#lookup).
 options:
   _terms:
     description: The service, then the name of its port.
@@ -31,8 +31,7 @@ EXAMPLES = r"""
 RETURN = r"""
 _raw:
   description:
-    - One item, which is the list of addresses and networks in order, none of them within another. With C(query), take
-      its first item.
+    - One item, the sorted list of non-overlapping addresses and networks. With C(query), take the first item.
   type: list
   elements: list
   sample: [[10.77.1.11, 10.77.2.11, 10.77.3.11]]
@@ -53,10 +52,10 @@ class LookupModule(LookupBase):
     """`lookup('holdfast.platform.sources', service, port)`."""
 
     def run(self, terms: list[str], variables: dict[str, Any] | None = None, **kwargs: Any) -> list[list[str]]:
-        """Return a list that holds the list of sources."""
+        """Return the list of sources as a single item."""
         self.set_options(var_options=variables, direct=kwargs)
         if len(terms) != 2:
-            raise AnsibleError(f"give a service and the name of one of its ports, not {len(terms)} terms")
+            raise AnsibleError(f"expected a service and one of its port names, got {len(terms)} terms")
         service, port = map(str, terms)
         try:
             inventory = Inventory(variables or {}, self._templar)

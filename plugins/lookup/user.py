@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Look up the user that a secret belongs to now."""
+"""Look up the user that the current value of a secret belongs to."""
 
 from __future__ import annotations
 
@@ -11,8 +11,8 @@ short_description: The user that the current value of a secret belongs to
 version_added: 0.1.0
 author: [Holdfast founders (@holdfast)]
 description:
-  - For the users that services have among themselves. One whose secret alternates is C(<user>) and C(<user>_b) in turn,
-    one whose secret does not is always the same.
+  - For the accounts that services use with each other. If the secret alternates, the user switches between C(<user>)
+    and C(<user>_b) with each rotation. Otherwise the user never changes.
 options:
   _terms:
     description: The secret, as C(owner/name), and the user.
@@ -21,15 +21,15 @@ options:
     required: true
   all:
     description:
-      - Instead of the name, a list of all users that the secret stands for, each with C(name), and C(password) when it
-        may log in now; one that may not any more has C(former), the password that it had, until that is proved to be
-        refused.
+      - Return a list of all users of the secret instead of one name. Each has C(name), and C(password) if it may
+        currently log in. A disabled user has C(former), its previous password, until the rotation has verified that
+        this password is rejected.
     type: bool
     default: false
 """
 
 EXAMPLES = r"""
-- name: Show what replicas log in as
+- name: Show the replication user
   ansible.builtin.debug:
     msg: "{{ lookup('holdfast.platform.user', 'postgresql/replication', 'replicator') }}"
 """
@@ -55,11 +55,11 @@ class LookupModule(LookupBase):
     """`lookup('holdfast.platform.user', secret, user)`."""
 
     def run(self, terms: list[str], variables: dict[str, Any] | None = None, **kwargs: Any) -> list[Any]:
-        """Return a list that holds the name, or the list."""
+        """Return the name or the list of users as a single item."""
         self.set_options(var_options=variables, direct=kwargs)
         variables = variables or {}
         if len(terms) != 2:
-            raise AnsibleError("user: give a secret and a user")
+            raise AnsibleError("user: expected a secret and a user")
         path, user = map(str, terms)
         check = bool(self._templar.template(variables.get("ansible_check_mode", False)))
         try:

@@ -7,31 +7,31 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: backup_list
-short_description: List the backups of a site, with the window that can be restored
+short_description: List the backups of a site, with their recovery windows
 version_added: 0.2.0
 author:
   - Holdfast founders (@holdfast)
 description:
-  - With O(operation=locate) a host names the clusters whose backups it can read.
-  - With O(operation=collect) it reads them; a restic repository, which is costly to open, is read by one host only. A
-    host that does not respond, or a repository that cannot be read, is reported as such and does not fail the task.
-  - With O(operation=report) the controller merges what the hosts read, and fails if no repository could be read. The
-    result also goes to the file that the variable C(site_result_file) names.
+  - With O(operation=locate), a host reports the clusters whose backups it can read.
+  - With O(operation=collect), the host reads the backups. A restic repository is slow to open, so only one host reads
+    it. An unresponsive host or an unreadable repository is reported and does not fail the task.
+  - With O(operation=report), the controller merges the results, and fails if no repository could be read. The result
+    is also written to the file in the variable C(site_result_file).
 attributes:
   check_mode:
     support: full
-    description: It only reads.
+    description: The module is read-only.
   diff_mode:
     support: none
-    description: It has no diff.
+    description: The module returns no diff.
 options:
   operation:
-    description: What to do.
+    description: The step to run.
     type: str
     choices: [locate, collect, report]
     required: true
   services:
-    description: Only these services, with each of their backups. By default a summary of all.
+    description: List only these services, with each of their backups. The default is a summary of all services.
     type: list
     elements: str
     default: []
@@ -77,10 +77,10 @@ from ansible_collections.holdfast.platform.plugins.module_utils._host.run import
 
 
 def read(service: str) -> list[dict[str, Any]]:
-    """Return the repositories of one service; one without a name where none could be found."""
+    """Return the repositories of one service, or one unnamed entry with the error if they cannot be listed."""
     lister = listings.get(service) if service in listings.KINDS else repository.of_restic
     try:
-        return [asdict(one) for one in lister(service)]
+        return [asdict(entry) for entry in lister(service)]
     except (Failed, restic.BackupError) as error:
         return [asdict(repository.Repository("", error=str(error)))]
 
@@ -93,9 +93,9 @@ def main() -> None:
         },
         supports_check_mode=True,
     )
-    work = repository.restic_cluster if module.params["operation"] == "locate" else read
-    os.nice(19)  # the members of this host come first
-    module.exit_json(changed=False, host={service: work(service) for service in module.params["services"]})
+    handler = repository.restic_cluster if module.params["operation"] == "locate" else read
+    os.nice(19)  # yield the CPU to the services on this host
+    module.exit_json(changed=False, host={service: handler(service) for service in module.params["services"]})
 
 
 if __name__ == "__main__":

@@ -7,28 +7,28 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: connection_settings
-short_description: The settings with which a client connects to a service
+short_description: Look up the client connection settings of a service
 version_added: 0.2.0
 author:
   - Holdfast founders (@holdfast)
 description:
-  - Runs on the controller. Gives the addresses, ports, CA and user, from the key C(connect) of the descriptor.
-  - The result also goes to the file that the variable C(site_result_file) names. The task then returns none of it.
+  - Runs on the controller. Returns the addresses, ports, CA and user, based on the descriptor's C(connect) key.
+  - If the variable C(site_result_file) is set, the result is written to that file and the task does not return it.
 attributes:
   check_mode:
     support: full
-    description: It only reads.
+    description: The module is read-only.
   diff_mode:
     support: none
-    description: It has no diff.
+    description: The module returns no diff.
 options:
   service:
-    description: The one service.
+    description: The service. Exactly one is required.
     type: list
     elements: str
     required: true
   user:
-    description: A user as the inventory declares it. By default the built-in account, or the only declared user.
+    description: A user declared in the inventory. The default is the built-in account, or the only declared user.
     type: str
     default: ""
   show_password:

@@ -7,21 +7,21 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: evidence
-short_description: Record an operation in the site's evidence, and verify the record
+short_description: Record an operation in the site's audit log, and verify the log
 version_added: 0.1.0
 author:
   - Holdfast founders (@holdfast)
 description:
-  - Evidence is a file on the controller with one JSON object per line, a record each. A record holds the hash of the
-    one before it and its own, so that one that was changed, removed, inserted or moved is found and named.
-  - The file alone can't show that its end was cut off, or that all of it was written anew. Therefore managed hosts
-    witness it. Each keeps the heads that it has seen in C(/var/lib/holdfast/evidence), and never takes one away.
-  - O(state=recorded) and O(state=verified) work on the controller, without a connection. Give them C(run_once).
-  - Texts of the site's secrets are replaced by asterisks before anything is written.
+  - The audit log is a file on the controller with one JSON record per line. Each record contains its own hash and that
+    of the previous record, so a modified, removed, inserted or moved record is detected and identified.
+  - The file alone cannot reveal that it was truncated or completely rewritten, so the managed hosts act as witnesses.
+    Each host stores the chain heads that it has seen in C(/var/lib/holdfast/evidence), and never removes one.
+  - O(state=recorded) and O(state=verified) run on the controller, without a connection. Use them with C(run_once).
+  - The values of the site's secrets are replaced with asterisks before anything is written.
 attributes:
   check_mode:
     support: full
-    description: Records and witnesses nothing; reads and verifies.
+    description: Reads and verifies the log, but writes nothing on the controller or the hosts.
   diff_mode:
     support: none
     description: A record has no diff.
@@ -29,63 +29,63 @@ options:
   state:
     description:
       - V(recorded) appends a record.
-      - V(witnessed) lets the host keep the head of the chain. A host that can't is a warning, never an error.
-      - V(read) returns what the host has seen.
-      - V(verified) fails when the chain is broken or is not what hosts have seen, and prints the newest operations.
+      - V(witnessed) stores the chain head on the host. If that fails, the result is a warning, never an error.
+      - V(read) returns the chain heads that the host has stored.
+      - V(verified) prints the latest operations, and fails if the chain is broken or differs from the stored heads.
     type: str
     choices: [recorded, witnessed, read, verified]
     default: recorded
   operation:
-    description: What is done, the verb. For O(state=recorded).
+    description: The name of the operation. For O(state=recorded).
     type: str
   service:
-    description: The service that it is done to.
+    description: The service that the operation targets.
     type: str
     default: ""
   outcome:
-    description: What came of it.
+    description: The outcome of the operation.
     type: str
     choices: [started, succeeded, failed]
   id:
-    description: The RV(id) of the V(started) record of the same operation. Without it a new operation begins.
+    description: The RV(id) of the V(started) record of the same operation. Omit it to start a new operation.
     type: str
   hosts:
-    description: Names of the hosts that it is done to.
+    description: The names of the targeted hosts.
     type: list
     elements: str
     default: []
   figures:
-    description: Numbers, booleans and texts of one line of at most 200 characters, by name, in seconds and bytes.
+    description: Metrics by name. Each is a number (seconds or bytes), a boolean or a line of at most 200 characters.
     type: dict
     default: {}
   reasons:
-    description: Why it failed, by host; together cut to 500 characters on one line.
+    description: The causes of the failure, by host. They are joined into one line and truncated to 500 characters.
     type: dict
     default: {}
   unreachable:
-    description: Hosts that it should have been done to and that could not be reached.
+    description: Targeted hosts that were unreachable.
     type: list
     elements: str
     default: []
   witnessed:
-    description: What hosts have seen, RV(chains) by host name. For O(state=verified).
+    description: The RV(chains) of each host, by host name. For O(state=verified).
     type: dict
     default: {}
   last:
-    description: How many operations are printed.
+    description: The number of operations to print.
     type: int
     default: 20
   chain:
-    description: Set by the action.
+    description: Set by the action plugin.
     type: str
   sequence:
-    description: Set by the action.
+    description: Set by the action plugin.
     type: int
   hash:
-    description: Set by the action.
+    description: Set by the action plugin.
     type: str
 notes:
-  - The file is the variable V(evidence_file) (default C(evidence.jsonl) beside the directory of the secrets).
+  - The variable V(evidence_file) sets the path. The default is C(evidence.jsonl) next to the secrets directory.
 seealso:
   - module: holdfast.platform.secrets
 """
@@ -116,7 +116,7 @@ id:
   type: str
   returned: state is recorded
 sequence:
-  description: The record's number, from 1.
+  description: The record number, starting at 1.
   type: int
   returned: state is recorded
 file:
@@ -124,11 +124,11 @@ file:
   type: str
   returned: state is recorded or verified
 records:
-  description: How many records the file has.
+  description: The number of records in the file.
   type: int
   returned: state is verified
 chains:
-  description: What the host has seen, [sequence, hash] of each head by chain.
+  description: The chain heads that the host has stored, as [sequence, hash] pairs by chain.
   type: dict
   returned: state is read
 """
@@ -162,19 +162,21 @@ def main() -> None:
         ],
         supports_check_mode=True,
     )
-    given = module.params
-    if given["state"] not in ("witnessed", "read"):
-        module.fail_json(msg=f"state {given['state']} is the action plugin's; call this as a task, not as a module")
+    params = module.params
+    if params["state"] not in ("witnessed", "read"):
+        module.fail_json(
+            msg=f"state {params['state']} requires the action plugin; call this as a task, not as a module"
+        )
     try:
-        if given["state"] == "read":
+        if params["state"] == "read":
             module.exit_json(changed=False, chains=witness.read())
         if not module.check_mode:
-            witness.keep(given["chain"], given["sequence"], given["hash"])
+            witness.keep(params["chain"], params["sequence"], params["hash"])
     except OSError as error:
-        if given["state"] == "read":
+        if params["state"] == "read":
             module.fail_json(msg=f"{witness.ROOT}: {error}")
-        module.warn(f"{witness.ROOT}: this host can't witness the evidence: {error}")
-    # Not a change of the host: what was done to it is, and says so itself.
+        module.warn(f"{witness.ROOT}: this host cannot store the head of the audit log: {error}")
+    # Storing a head is not a change to the host. The operation reports its own changes.
     module.exit_json(changed=False)
 
 

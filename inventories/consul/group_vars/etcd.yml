@@ -1,4 +1,4 @@
 ---
-# The hosts of a lab share a few cores: a member that has to wait for its turn is none that has failed.
+# Lab hosts share a few cores. Longer timeouts keep a member that waits for CPU from being considered failed.
 etcd_heartbeat_interval: 250
 etcd_election_timeout: 2500

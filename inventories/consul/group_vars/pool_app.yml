@@ -1,5 +1,5 @@
 ---
-# What the program offers, and how its host knows that it works: here the port of SSH has to do.
+# The application's service and its health check. The SSH port stands in for a real application.
 consul_agent_services:
   shop:
     port: 22

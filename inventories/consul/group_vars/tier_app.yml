@@ -1,4 +1,4 @@
 ---
-# Where the program finds the token that it shows.
+# The file from which the application reads its Consul token.
 credentials_files:
   - {secret: consul/shop, path: /etc/shop/consul.json}

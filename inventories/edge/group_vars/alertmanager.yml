@@ -1,5 +1,5 @@
 ---
-# A receiver that the tests start on the same hosts, and times that a test can wait for.
+# The tests start a receiver on the same hosts. Short intervals keep the tests fast.
 pager: &pager
   http_config: {authorization: {credentials: "{{ lookup('holdfast.platform.secret', 'alertmanager/pager') }}"}}
 alertmanager_receivers:

@@ -1,5 +1,5 @@
 ---
-# The tests start what answers below /api/ and /private/.
+# The tests start the upstream server for /api/ and /private/.
 office: &office
   to: ["http://127.0.0.1:8099"]
   strip: true

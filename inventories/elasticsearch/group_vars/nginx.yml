@@ -1,5 +1,5 @@
 ---
-# A program on this host, and what became of its requests.
+# An application on this host, and the Jaeger UI for its traces.
 nginx_sites:
   shop: {paths: {/: {to: ["http://127.0.0.1:8080"]}}}
   traces: {paths: {/: {service: jaeger}}}

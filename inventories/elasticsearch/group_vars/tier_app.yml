@@ -1,8 +1,8 @@
 ---
-# Where the program finds what it logs in with.
+# The files from which the application reads its credentials.
 credentials_files:
   - {secret: elasticsearch/shop, path: /etc/shop/elasticsearch.json}
-  # Another part of it gets a key, which can do nothing but read and write orders.
+  # Another component gets an API key that can only read and write orders.
   - secret: elasticsearch/shop
     path: /etc/shop/search.json
     api_key:

@@ -1,3 +1,3 @@
 ---
-# Large disks, little else: the journal may take more room.
+# These hosts have large disks and run little else, so the journal may use more space.
 base_journal_size: 4G

@@ -1,11 +1,11 @@
 ---
-# The database hosts have 64 GB of memory for themselves.
+# The database hosts have 64 GB of dedicated memory.
 postgresql_shared_buffers: 16GB
 postgresql_parameters:
   effective_cache_size: 44GB
   random_page_cost: 1.1
 
-# What the applications ask for.
+# The applications' databases, roles and grants.
 postgresql_databases:
   orders:
     schemas: [orders]

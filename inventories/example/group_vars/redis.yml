@@ -1,8 +1,8 @@
 ---
-# The database hosts have memory enough for a larger cache.
+# The database hosts have enough memory for a larger cache.
 redis_maxmemory: 4gb
 
-# What the applications ask for.
+# The applications' users.
 redis_users:
   orders_cache:
     secret: redis/orders_cache

@@ -1,5 +1,5 @@
 ---
-# Settings of a program, and the token with which it reads them.
+# An application's settings, and its token for reading them.
 consul_kv:
   shop/limits/orders: 100
 consul_policies:

@@ -1,5 +1,5 @@
 ---
-# Queues as an application would ask for them: what can't be handled ends in a queue of its own.
+# Example application queues. Messages that cannot be processed go to a dead-letter queue.
 rabbitmq_vhosts:
   app:
     exchanges: {dead: {type: fanout}}

@@ -1,5 +1,5 @@
 ---
-# The package lies in the mirror's directory `vendor` (docs/artifacts.md), which the lab publishes.
+# The package is in the mirror's `vendor` directory (docs/artifacts.md), which the lab publishes.
 base_repositories:
   vendor:
     uris: "{{ lab_packages_proxy }}/mirror/vendor"
@@ -7,7 +7,7 @@ base_repositories:
     components: main
     key: "{{ lookup('ansible.builtin.url', lab_packages_proxy ~ '/mirror/vendor/key.asc', split_lines=false) }}"
 
-# The tests start what answers for `office`, twice on each host of Kong.
+# The tests start two upstream servers for `office` on each Kong host.
 kong_services:
   prometheus: {service: prometheus}
   office:

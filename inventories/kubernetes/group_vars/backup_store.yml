@@ -1,4 +1,4 @@
 ---
-# Small accounts, and no space taken in advance: all stores of all labs are on one disk.
+# Small quotas and no preallocation, because the backup stores of all labs share one disk.
 backup_store_quota: 1G
 backup_store_reserve: false

@@ -1,8 +1,8 @@
 ---
-# The hosts of a lab share a few cores: a member that has to wait for its turn is none that has failed.
+# Lab hosts share a few cores. Longer timeouts keep a member that waits for CPU from being considered failed.
 kubernetes_etcd_heartbeat_interval: 250
 kubernetes_etcd_election_timeout: 2500
 kubernetes_etcd_quota_backend_bytes: 1073741824
 
-# A machine with cgroup v1 is good enough for a lab; the kubelet is told so as well.
+# Allow cgroup v1 on the lab machine. The kubelet is configured to allow it too.
 kubernetes_ignored_checks: [SystemVerification]

@@ -1,9 +1,9 @@
 ---
-# Hosts of a lab share one kernel, whose table of connections is the machine's, and two cores.
+# Lab hosts share two cores and one kernel, whose conntrack table belongs to the lab machine.
 kubernetes_content_conntrack: {maxPerCore: 0, min: 0, tcpEstablishedTimeout: 0s, tcpCloseWaitTimeout: 0s}
 kubernetes_content_metrics_replicas: 1
 
-# What a tenant gets.
+# An example tenant namespace.
 kubernetes_content_namespaces:
   shop:
     quota: {requests.cpu: 2, requests.memory: 1Gi, pods: 20}

@@ -1,6 +1,6 @@
 ---
-# What a lab's hosts can't have of their own: they are containers on one kernel, and share the machine's disk and memory.
-kubernetes_node_sysctl_machine: {}                                   # the lab raises the machine's
+# Lab hosts are containers that share the lab machine's kernel, disk and memory.
+kubernetes_node_sysctl_machine: {}                                   # the lab raises these on the lab machine
 kubernetes_node_modules: {br_netfilter: /proc/sys/net/bridge}        # checked only: hosts load no modules
 kubernetes_node_restrict_oom_score_adj: true
 kubernetes_node_kubelet_extra:
@@ -11,9 +11,9 @@ kubernetes_node_kubelet_extra:
   imageGCHighThresholdPercent: 100
   imageGCLowThresholdPercent: 99
 
-# The mirror of this machine, which its package cache publishes: over SSH, hundreds of MB for each node would be what a run takes its time for.
+# The lab machine's mirror, served by its package cache. Copying hundreds of MB to each node over SSH would dominate the run time.
 kubernetes_node_mirror_url: "{{ lab_packages_proxy }}/mirror"
 
-# A port that a service of the cluster has on every node (NodePort), for other nodes.
+# Open a NodePort of a cluster service to the other nodes.
 base_firewall_flows:
   - {port: 30080, protocol: tcp, sources: "{{ lookup('holdfast.platform.hosts', 'kubernetes_node') | map(attribute='address') }}"}

@@ -1,3 +1,3 @@
 ---
-# A machine with cgroup v1 is good enough for a lab; the kubelet is told so as well.
+# Allow cgroup v1 on the lab machine. The kubelet is configured to allow it too.
 kubernetes_worker_ignored_checks: [SystemVerification]

@@ -1,5 +1,5 @@
 ---
-# Small accounts, and no space taken in advance: all stores of all labs are on one disk.
+# Small quotas and no preallocation, because the backup stores of all labs share one disk.
 backup_store_quota: 1G
 backup_store_quotas: {postgresql: 4G}
 backup_store_reserve: false

@@ -1,5 +1,5 @@
 ---
-# A database as an application would ask for it.
+# An example application database.
 postgresql_databases:
   app:
     schemas: [app]
@@ -18,6 +18,6 @@ postgresql_roles:
 postgresql_grants:
   - {role: reporting, database: app, schema: app, objects: tables, privileges: [SELECT], default: true}
 
-# What a drill asks the restored copy.
+# The queries that a drill runs against the restored backup.
 postgresql_drill_queries:
   - {database: app, query: "SELECT count(*) FROM pg_namespace WHERE nspname = 'app'", expect: "1"}

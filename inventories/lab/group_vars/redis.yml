@@ -1,5 +1,5 @@
 ---
-# A cache as an application would ask for it.
+# An example application's cache user.
 redis_users:
   app_cache:
     secret: redis/app_cache

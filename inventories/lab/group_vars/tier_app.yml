@@ -1,5 +1,5 @@
 ---
-# An application that Holdfast does not run: where it finds what it logs in with.
+# Credential files for an application that Holdfast does not manage.
 credentials_files:
   - {secret: postgresql/app_rw, database: app, path: /etc/app/database.json}
   - {secret: redis/app_cache, path: /etc/app/cache.json}

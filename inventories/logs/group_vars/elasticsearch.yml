@@ -1,5 +1,5 @@
 ---
-# The package comes from this machine: a reduced server, where the vendor's has its files (tests/lab/elasticsearch).
+# The lab machine serves the package: a reduced server with the file layout of the vendor's package (tests/lab/elasticsearch).
 base_repositories:
   elastic:
     uris: "{{ lab_packages_proxy }}/mirror/elasticsearch"
@@ -7,17 +7,17 @@ base_repositories:
     components: main
     key: "{{ lookup('ansible.builtin.url', lab_packages_proxy ~ '/mirror/elasticsearch/key.asc', split_lines=false) }}"
 
-# What a lab's hosts have together, as from a file server.
+# A directory that all lab hosts share, in place of a file server.
 elasticsearch_repositories:
   shared: {type: fs, settings: {location: /srv/shared/elasticsearch}}
 
-# Three members share the memory of one machine, and its kernel, which maps fewer files than Elasticsearch wants to.
+# Three members share one machine's memory and kernel, which allows fewer memory maps than Elasticsearch requires.
 elasticsearch_heap: 512
 elasticsearch_settings: {node.store.allow_mmap: false}
-# The package there reports more to it.
+# The lab's package reports a higher limit to Elasticsearch.
 elasticsearch_open_files: 20000
 
-# The disk is the machine's, and others fill it, too.
+# The disk belongs to the lab machine, and other workloads fill it too.
 elasticsearch_cluster_settings:
   cluster.routing.allocation.disk.watermark.low: 150mb
   cluster.routing.allocation.disk.watermark.high: 100mb

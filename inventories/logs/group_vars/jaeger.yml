@@ -1,3 +1,3 @@
 ---
-# The reduced server of the lab says nothing at `/`, which Jaeger asks whether a member is there.
+# The lab's reduced server does not serve `/`, which Jaeger uses for its health check.
 jaeger_elasticsearch_settings: {disable_health_check: true}

@@ -1,5 +1,5 @@
 ---
-# The package lies in the mirror's directory `vendor` (docs/artifacts.md), which the lab publishes.
+# The package is in the mirror's `vendor` directory (docs/artifacts.md), which the lab publishes.
 base_repositories:
   vendor:
     uris: "{{ lab_packages_proxy }}/mirror/vendor"
@@ -7,5 +7,5 @@ base_repositories:
     components: main
     key: "{{ lookup('ansible.builtin.url', lab_packages_proxy ~ '/mirror/vendor/key.asc', split_lines=false) }}"
 
-# What a lab's hosts have together, as from a file server.
+# A directory that all lab hosts share, in place of a file server.
 loki_storage: {filesystem: {chunks_directory: /srv/shared/loki/chunks, rules_directory: /srv/shared/loki/rules}}

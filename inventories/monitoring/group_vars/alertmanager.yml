@@ -1,5 +1,5 @@
 ---
-# A receiver that the tests start on this machine, which is the gateway of each zone, and times that a test can wait for.
+# The tests start a receiver on the lab machine, which is the gateway of each zone. Short intervals keep the tests fast.
 pager: "http://{{ address | regex_replace('[0-9]+$', '1') }}:9199"
 pager_login: &login
   http_config: {authorization: {credentials: "{{ lookup('holdfast.platform.secret', 'alertmanager/pager') }}"}}

@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A run: who it is, what it prints, and the evidence that it leaves."""
+"""The identity, output and audit log of a run."""
 
 from __future__ import annotations

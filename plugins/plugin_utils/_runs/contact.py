@@ -26,7 +26,7 @@ def _alive(action: Any) -> bool:
 
 
 def reason(error: object) -> str:
-    """Return the cause out of SSH's output, without the host's address, so that equal causes read the same."""
+    """Extract the cause from SSH's output, without the host's address, so that equal causes compare equal."""
     text = str(error).removeprefix("Failed to connect to the host via ssh:").strip()
     last = text.splitlines()[-1] if text else "the connection was closed"
     return re.sub(r".*ssh: connect to host \S+ port \d+: |^\S+@\S+: ", "SSH: ", last)
@@ -39,7 +39,7 @@ def execute(
     variables: Mapping[str, Any],
     seconds: float,
 ) -> tuple[dict[str, Any], str]:
-    """Return the module's result, or why there is none. A slow host that is alive gets more time."""
+    """Return the module's result and an error message. A slow but reachable host gets more time."""
     try:
         with deadline.within(seconds, lambda: _alive(action)):
             result = action._execute_module(module, module_args=dict(arguments), task_vars=variables)
@@ -47,7 +47,7 @@ def execute(
         return {}, f"no response within {seconds:g} s"
     except AnsibleConnectionFailure as error:
         return {}, reason(error)
-    except AnsibleError as error:  # such as a missing password for sudo
+    except AnsibleError as error:  # such as a missing sudo password
         return {}, str(error)
     if result.get("failed"):
         return {}, reason(result.get("module_stderr") or result.get("msg", "the module failed"))

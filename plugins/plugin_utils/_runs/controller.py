@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The name of a run, for people and for locks, and whether a run of this machine is still there."""
+"""Identify a run for messages and locks, and check whether a local run is still alive."""
 
 from __future__ import annotations
 
@@ -14,16 +14,16 @@ from pathlib import Path
 
 
 def name() -> str:
-    """User, machine and process, such as `alice@laptop, process 4711`: the same for all hosts and tasks of a run."""
-    # Ansible works on a task in a process of its own, a child of the run's.
+    """Return the run's identity, such as `alice@laptop, process 4711`. It is the same for all hosts and tasks."""
+    # Ansible runs each task in a child process of the run.
     parent = multiprocessing.parent_process()
     return f"{getpass.getuser()}@{socket.gethostname()}, process {parent.pid if parent else os.getpid()}"
 
 
 def gone(controller: str, proc: Path = Path("/proc")) -> bool:
-    """Whether a run is known to have ended: it was one of this machine, and its process is there no more.
+    """Return whether a run is known to have exited: it ran on this machine, and its process no longer exists.
 
-    A number that another program has by now is no run: Ansible's name is in its command line.
+    A reused PID does not count as the run, because a run has `ansible` in its command line.
     """
     match = re.fullmatch(rf".*@{re.escape(socket.gethostname())}, process (\d+)", controller)
     if match is None:

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Stop waiting for a host. Over an open SSH connection to a dead one, a call hangs until the keepalives run out."""
+"""Time out a call to a host. On an open SSH connection to a dead host, a call hangs until the keepalives expire."""
 
 from __future__ import annotations
 
@@ -13,12 +13,12 @@ from typing import Any
 
 #: Seconds for a TCP connection to the SSH port: enough for one lost SYN.
 PROBE = 1.5
-#: Further seconds for a host that is alive.
+#: Additional seconds for a host that is still reachable.
 EXTRA = 30
 
 
 class Expired(BaseException):
-    """The host did not respond in time. No `Exception`, which the SSH plugin would catch and retry."""
+    """The host did not respond in time. Not an `Exception`, which the SSH plugin would catch and retry."""
 
 
 def listens(address: str, port: int) -> bool:
@@ -32,7 +32,7 @@ def listens(address: str, port: int) -> bool:
 
 @contextmanager
 def within(seconds: float, alive: Callable[[], bool] | None = None) -> Iterator[None]:
-    """Raise Expired after seconds. A host that `alive` finds to be merely slow gets EXTRA seconds more."""
+    """Raise Expired after the timeout. If `alive` reports that the host is only slow, wait EXTRA more seconds."""
     probes = [alive] if alive else []
 
     def expire(*_: Any) -> None:

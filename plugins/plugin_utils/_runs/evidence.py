@@ -1,11 +1,11 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Evidence: what each day-2 operation leaves behind, as a chain of records in a file of JSON lines.
+"""The audit log of day-2 operations: a hash chain of records in a JSON Lines file.
 
-A record carries the SHA-256 of its own content and that of the record before it, so a record that was changed,
-removed, inserted or moved breaks the chain at a place that can be named. Whoever may write the file could compute the
-whole chain anew, or cut off its end: against that the managed hosts keep the heads that they have seen.
+Each record contains the SHA-256 of its own content and that of the previous record, so a modified, removed, inserted
+or moved record breaks the chain at an identifiable line. Anyone who can write the file could still recompute the whole
+chain or truncate it. To detect that, the managed hosts store the chain heads that they have seen.
 """
 
 from __future__ import annotations
@@ -27,7 +27,7 @@ from ansible_collections.holdfast.platform.plugins.plugin_utils._runs.columns im
 
 try:
     from ansible.module_utils.secrets import mask_secrets
-except ImportError:  # until core 2.21, modules take their own secrets out of what they answer
+except ImportError:  # until core 2.21, modules redact their own secrets from their results
 
     def mask_secrets(value: str, *, mask_placeholder: str) -> str:  # noqa: ARG001
         return value
@@ -35,20 +35,20 @@ except ImportError:  # until core 2.21, modules take their own secrets out of wh
 
 START = "0" * 64  # `previous` of the first record
 OUTCOMES = ("started", "succeeded", "failed")
-# Longest reason and longest figure, in characters.
+# Maximum lengths of a reason and of a metric, in characters.
 TEXT, FIGURE = 500, 200
-SHOWN = 120  # of a reason in the table
+SHOWN = 120  # maximum length of a reason in the table
 
 Record = Mapping[str, Any]
 
 
 class EvidenceError(Exception):
-    """Evidence can't be read, written or trusted; the text says why, and what would be right."""
+    """The audit log cannot be read, written or trusted. The message has the cause and the fix."""
 
 
 @dataclass(frozen=True)
 class Fault:
-    """What is wrong with the chain, and where: the line of the file (0: at its end), counted from 1."""
+    """A defect in the chain and its line number, starting at 1. Line 0 means the end of the file."""
 
     line: int
     what: str
@@ -57,18 +57,18 @@ class Fault:
         return f"line {self.line}: {self.what}" if self.line else f"end of the file: {self.what}"
 
 
-# The chain, without any file
+# The hash chain, without file access
 
 
 def digest(record: Record) -> str:
-    """SHA-256 of a record without its `hash`, in hex, over JSON with sorted keys, no spaces, and ASCII only."""
+    """Return the hex SHA-256 of a record without its `hash`, over compact ASCII JSON with sorted keys."""
     content = {key: value for key, value in record.items() if key != "hash"}
     text = json.dumps(content, sort_keys=True, separators=(",", ":"), ensure_ascii=True, allow_nan=False)
     return hashlib.sha256(text.encode()).hexdigest()
 
 
 def seal(content: Record, previous: Record | None) -> dict[str, Any]:
-    """Give content its place behind the previous record: `sequence`, `previous`, `hash`."""
+    """Link content to the previous record by adding `sequence`, `previous` and `hash`."""
     record = {
         **content,
         "sequence": int(previous["sequence"]) + 1 if previous else 1,
@@ -78,77 +78,81 @@ def seal(content: Record, previous: Record | None) -> dict[str, Any]:
 
 
 def parse(line: str) -> dict[str, Any]:
-    """Read one line. Raises ValueError when it is no record."""
+    """Parse one line. Raises ValueError if it is not a valid record."""
     record = json.loads(line)
     if not isinstance(record, dict):
-        raise ValueError("is no JSON object")  # noqa: TRY004 - as what json raises for a line that is no JSON
-    wanted: dict[str, type] = {"sequence": int, "previous": str, "hash": str, "time": str, "operation": str}
-    wrong = [key for key, kind in wanted.items() if not isinstance(record.get(key), kind)]
-    if wrong:
-        raise ValueError(f"{wrong[0]} is missing or of the wrong type")
+        raise ValueError("not a JSON object")  # noqa: TRY004 - the same type that json raises for invalid JSON
+    required: dict[str, type] = {"sequence": int, "previous": str, "hash": str, "time": str, "operation": str}
+    invalid = [key for key, kind in required.items() if not isinstance(record.get(key), kind)]
+    if invalid:
+        raise ValueError(f"{invalid[0]} is missing or of the wrong type")
     return record
 
 
 def check(lines: Sequence[str], witnessed: Mapping[str, Sequence[Sequence[Any]]] | None = None) -> list[Fault]:
-    """Everything that is wrong with a chain; empty when all is well.
+    """Return all defects of a chain, or an empty list if it is intact.
 
-    lines: those of the file, without their ends. witnessed: what hosts have seen, {host: [[sequence, hash], ...]}.
+    lines: the lines of the file, without newlines. witnessed: the stored heads, {host: [[sequence, hash], ...]}.
     """
     faults: list[Fault] = []
-    known: dict[int, tuple[int, str]] = {}  # {sequence: (line, hash)}
+    by_sequence: dict[int, tuple[int, str]] = {}  # {sequence: (line, hash)}
     sequence, previous = 0, START
     for number, line in enumerate(lines, 1):
         try:
             record = parse(line)
         except ValueError as error:
-            faults.append(Fault(number, f"is no record: {error}"))
+            faults.append(Fault(number, f"is not a valid record: {error}"))
             sequence, previous = sequence + 1, ""
             continue
-        here, own = record["sequence"], record["hash"]
-        label = f"record {here} ({' '.join(str(record.get(key, '?')) for key in ('operation', 'service', 'outcome'))})"
-        if own != digest(record):
-            faults.append(Fault(number, f"{label} was changed: its hash is not that of its content"))
-        if here != sequence + 1:
-            how = "removed, or moved" if here > sequence + 1 else "inserted, or moved"
-            faults.append(Fault(number, f"{label} stands where record {sequence + 1} belongs: one was {how}"))
+        current, record_hash = record["sequence"], record["hash"]
+        label = (
+            f"record {current} ({' '.join(str(record.get(key, '?')) for key in ('operation', 'service', 'outcome'))})"
+        )
+        if record_hash != digest(record):
+            faults.append(Fault(number, f"{label} was modified: its hash does not match its content"))
+        if current != sequence + 1:
+            cause = "removed or moved" if current > sequence + 1 else "inserted or moved"
+            faults.append(Fault(number, f"{label} is where record {sequence + 1} should be: a record was {cause}"))
         elif previous and record["previous"] != previous:
-            faults.append(Fault(number, f"{label} does not follow the record before it: that one came afterwards"))
-        sequence, previous = here, own
-        known[here] = (number, own)
-    return faults + _against_witnesses(known, witnessed or {})
+            faults.append(Fault(number, f"{label} does not link to the previous record, which was written later"))
+        sequence, previous = current, record_hash
+        by_sequence[current] = (number, record_hash)
+    return faults + _against_witnesses(by_sequence, witnessed or {})
 
 
 def _against_witnesses(
-    known: Mapping[int, tuple[int, str]], witnessed: Mapping[str, Sequence[Sequence[Any]]]
+    by_sequence: Mapping[int, tuple[int, str]], witnessed: Mapping[str, Sequence[Sequence[Any]]]
 ) -> list[Fault]:
     seen: dict[tuple[int, str], list[str]] = {}
     for host, heads in sorted(witnessed.items()):
-        for sequence, own in heads:
-            seen.setdefault((int(sequence), str(own)), []).append(host)
+        for sequence, record_hash in heads:
+            seen.setdefault((int(sequence), str(record_hash)), []).append(host)
     faults = []
-    for (sequence, own), hosts in sorted(seen.items()):
-        line, here = known.get(sequence, (0, ""))
-        if here != own:
-            what = "is another one than" if here else "is missing; it was witnessed by"
-            faults.append(Fault(line, f"record {sequence} {what} {', '.join(hosts)}{' witnessed' if here else ''}"))
+    for (sequence, record_hash), hosts in sorted(seen.items()):
+        line, actual = by_sequence.get(sequence, (0, ""))
+        if actual != record_hash:
+            problem = "differs from the one that" if actual else "is missing; it was witnessed by"
+            faults.append(
+                Fault(line, f"record {sequence} {problem} {', '.join(hosts)}{' witnessed' if actual else ''}")
+            )
     return faults
 
 
 def chain_of(records: Sequence[Record]) -> str:
-    """The name of a chain, under which hosts keep its head: the start of its first record's hash."""
+    """Return the chain's name, under which hosts store its head: a prefix of the first record's hash."""
     return str(records[0]["hash"])[:16] if records else ""
 
 
-# What goes into a record
+# Record content
 
 
-def figures(given: Mapping[str, Any]) -> dict[str, bool | int | float | str]:
-    """An operation's figures as a record holds them: numbers, booleans, and texts of one line.
+def figures(metrics: Mapping[str, Any]) -> dict[str, bool | int | float | str]:
+    """Convert an operation's metrics to the types that a record allows: numbers, booleans and one-line strings.
 
-    A list becomes a text, anything else too; what is too long is cut. A figure never keeps an operation from being
-    recorded. None is left out.
+    Lists and other values become strings, long strings are truncated, and None is omitted. A metric never prevents an
+    operation from being recorded.
     """
-    return {str(name): _figure(value) for name, value in given.items() if value is not None}
+    return {str(name): _figure(value) for name, value in metrics.items() if value is not None}
 
 
 def _figure(value: Any) -> bool | int | float | str:
@@ -163,7 +167,7 @@ def _line(text: str, length: int) -> str:
 
 
 def reason(reasons: Mapping[str, str]) -> str:
-    """One line of at most TEXT characters out of {host: message}; a message of several hosts stands there once."""
+    """Join {host: message} into one line of limited length. A message shared by several hosts appears once."""
     hosts: dict[str, list[str]] = {}
     for host, text in sorted(reasons.items()):
         hosts.setdefault(" ".join(text.split()), []).append(host)
@@ -171,9 +175,9 @@ def reason(reasons: Mapping[str, str]) -> str:
 
 
 def conceal(value: Any, secrets: Iterable[str]) -> Any:
-    """The same value with asterisks for every secret in its texts, given here or known to Ansible.
+    """Return the value with asterisks in place of every secret that is passed here or known to Ansible.
 
-    Of those given, what is shorter than 6 characters is a word.
+    Passed secrets shorter than 6 characters are not redacted, because they could be ordinary words.
     """
     if isinstance(value, str):
         parts = {part for secret in secrets for part in (secret, *secret.splitlines()) if len(part) >= 6}
@@ -188,9 +192,9 @@ def conceal(value: Any, secrets: Iterable[str]) -> Any:
 
 
 def job(environment: Mapping[str, str]) -> str:
-    """The pipeline's job that this process belongs to, as its address; empty outside of one.
+    """Return the URL of the CI job that runs this process, or an empty string outside CI.
 
-    GitLab CI, Jenkins, and GitHub's and Gitea's actions set these variables (their pages on predefined variables).
+    GitLab CI, Jenkins, GitHub Actions and Gitea Actions set these variables (see their lists of predefined variables).
     """
     for name in ("CI_JOB_URL", "BUILD_URL"):
         if environment.get(name):
@@ -202,46 +206,46 @@ def job(environment: Mapping[str, str]) -> str:
 
 
 def seconds_since(records: Sequence[Record], operation: str, now: datetime) -> float | None:
-    """Seconds since an operation's `started` record; None when there is none."""
+    """Return the seconds since an operation's `started` record, or None if there is no such record."""
     for record in reversed(records):
         if record.get("id") == operation and record.get("outcome") == "started":
             return round((now - datetime.fromisoformat(record["time"])).total_seconds(), 1)
     return None
 
 
-# The file
+# File access
 
 
 def read(path: Path) -> tuple[list[str], str]:
-    """The complete lines of the file, and what stands behind the last line end: a record that was cut off, or ''.
+    """Return the complete lines of the file, and any partial record after the last newline.
 
-    No file is no line. Raises EvidenceError.
+    A missing file has no lines. Raises EvidenceError.
     """
     try:
         text = path.read_text(encoding="utf-8", errors="replace")
     except FileNotFoundError:
         return [], ""
     except OSError as error:
-        raise EvidenceError(f"{path}: can't be read: {error.strerror}") from error
-    *lines, rest = text.split("\n")
-    return lines, rest
+        raise EvidenceError(f"{path}: cannot be read: {error.strerror}") from error
+    *lines, partial_line = text.split("\n")
+    return lines, partial_line
 
 
 def readable(lines: Sequence[str]) -> list[dict[str, Any]]:
-    """The lines that are records."""
-    found = []
+    """Return the valid records, skipping other lines."""
+    records = []
     for line in lines:
         with contextlib.suppress(ValueError):
-            found.append(parse(line))
-    return found
+            records.append(parse(line))
+    return records
 
 
 def append(path: Path, make: Callable[[Sequence[Record]], Record]) -> tuple[dict[str, Any], str]:
-    """Write one more record. Returns it, and what was wrong with the file's end and is right now ('' when nothing was).
+    """Append a record. Return it with a description of any repair to the end of the file, or ''.
 
-    make: from the records so far to the content of the new one. Writers take turns by a lock on the file, which the
-    kernel drops when one dies. What does not fit on the disk is taken back: the file is as it was. A last line that a
-    dying writer left without its end moves to `<file>.torn`. Raises EvidenceError.
+    make: builds the content of the new record from the existing records. A file lock serializes writers, and the
+    kernel releases it if a writer dies. If the disk is full, the write is rolled back and the file is unchanged. A
+    partial last line from a writer that died is moved to `<file>.torn`. Raises EvidenceError.
     """
     repaired = ""
     try:
@@ -249,22 +253,22 @@ def append(path: Path, make: Callable[[Sequence[Record]], Record]) -> tuple[dict
         with path.open("ab", buffering=0) as file:
             path.chmod(0o600)
             fcntl.flock(file, fcntl.LOCK_EX)
-            lines, rest = read(path)
-            if rest and _is_record(rest):
+            lines, partial_line = read(path)
+            if partial_line and _is_record(partial_line):
                 _extend(file.fileno(), b"\n")
-                lines.append(rest)
-            elif rest:
+                lines.append(partial_line)
+            elif partial_line:
                 repaired = _quarantine(path, file.fileno())
             if lines and not _is_record(lines[-1]):
                 raise EvidenceError(
-                    f"{path}: line {len(lines)}, the last one, is no record, so nothing can follow it; put back a "
-                    "copy, or put the file aside to begin a new chain"
+                    f"{path}: line {len(lines)}, the last line, is not a valid record, so nothing can be appended; "
+                    "restore the file from a backup, or move it away to start a new chain"
                 )
             records = readable(lines)
             record = seal(make(records), records[-1] if records else None)
             _extend(file.fileno(), f"{json.dumps(record, sort_keys=True, allow_nan=False)}\n".encode())
     except OSError as error:
-        raise EvidenceError(f"{path}: can't be written: {error.strerror}; it is as it was") from error
+        raise EvidenceError(f"{path}: cannot be written: {error.strerror}; the file is unchanged") from error
     return record, repaired
 
 
@@ -277,7 +281,7 @@ def _is_record(line: str) -> bool:
 
 
 def _quarantine(path: Path, descriptor: int) -> str:
-    """Move the bytes behind the last line end to `<file>.torn`, durably, before they leave the file."""
+    """Move the bytes after the last newline to `<file>.torn`, syncing them before the file is truncated."""
     data = path.read_bytes()
     keep = data.rfind(b"\n") + 1
     torn = path.with_name(f"{path.name}.torn")
@@ -287,14 +291,14 @@ def _quarantine(path: Path, descriptor: int) -> str:
         os.fsync(file.fileno())
     os.ftruncate(descriptor, keep)
     os.fsync(descriptor)
-    return f"its last line was cut off by a writer that died; it is in {torn} now"
+    return f"the last line was incomplete because its writer died; it was moved to {torn}"
 
 
 def _extend(descriptor: int, data: bytes) -> None:
-    """Write data at the end, durably, or leave the file as it was. Raises OSError."""
+    """Append data durably, or leave the file unchanged. Raises OSError."""
     size = os.fstat(descriptor).st_size
     try:
-        while data:  # a disk that is nearly full takes a part first, and then says why it takes no more
+        while data:  # on a nearly full disk, the first write is partial and only the next one reports the error
             data = data[os.write(descriptor, data) :]
         os.fsync(descriptor)
     except OSError:
@@ -302,11 +306,11 @@ def _extend(descriptor: int, data: bytes) -> None:
         raise
 
 
-# The table
+# Table output
 
 
 def table(records: Sequence[Record], last: int) -> list[str]:
-    """The newest operations as lines of a table, oldest first: one line each, its start and its end put together."""
+    """Format the latest operations as a table, oldest first. Each line merges a start and an end record."""
     order: dict[str, dict[str, Any]] = {}
     for record in records:
         entry = order.setdefault(str(record.get("id")), {"outcome": ""})
@@ -314,17 +318,17 @@ def table(records: Sequence[Record], last: int) -> list[str]:
         entry.update({key: value for key, value in record.items() if key != "time" or "time" not in entry})
         entry["outcome"] = outcome
     shown = list(order.values())[-last:]
-    rows = [("time (UTC)", "who", "operation", "service", "outcome", "seconds", "figures")] + [_row(e) for e in shown]
+    rows = [("time (UTC)", "who", "operation", "service", "outcome", "seconds", "metrics")] + [_row(e) for e in shown]
     return aligned(rows)
 
 
 def _row(entry: Record) -> tuple[str, str, str, str, str, str, str]:
     outcome = "no outcome: killed or still running" if entry["outcome"] == "started" else str(entry["outcome"])
-    facts = [f"{name}={value}" for name, value in (entry.get("figures") or {}).items()]
+    details = [f"{name}={value}" for name, value in (entry.get("figures") or {}).items()]
     if entry.get("unreachable"):
-        facts.append(f"unreachable={','.join(entry['unreachable'])}")
+        details.append(f"unreachable={','.join(entry['unreachable'])}")
     if entry.get("reason"):
-        facts.append(textwrap.shorten(entry["reason"], SHOWN, placeholder="…"))
+        details.append(textwrap.shorten(entry["reason"], SHOWN, placeholder="…"))
     seconds = entry.get("seconds")
     return (
         str(entry.get("time", ""))[:19].replace("T", " "),
@@ -333,5 +337,5 @@ def _row(entry: Record) -> tuple[str, str, str, str, str, str, str]:
         str(entry.get("service", "")),
         outcome,
         "" if seconds is None else f"{seconds:g}",
-        " ".join(facts),
+        " ".join(details),
     )

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Where a site keeps its evidence."""
+"""Locate a site's audit log."""
 
 from __future__ import annotations
 
@@ -14,13 +14,13 @@ from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.store i
 
 
 def path(variables: Mapping[str, Any], templar: Any) -> Path:
-    """Return the file, from a run's variables. Raises EvidenceError when nothing says where it is."""
-    given = templar.template(variables.get("evidence_file"))
-    if given:
-        return Path(str(given)).expanduser()
+    """Return the path from a run's variables. Raises EvidenceError if it cannot be determined."""
+    configured = templar.template(variables.get("evidence_file"))
+    if configured:
+        return Path(str(configured)).expanduser()
     secrets = templar.template(variables.get("secrets_dir"))
     name = "evidence.jsonl"
-    found = Path(str(secrets)).expanduser().parent / name if secrets else beside_site(variables, name)
-    if found is None:
+    default = Path(str(secrets)).expanduser().parent / name if secrets else beside_site(variables, name)
+    if default is None:
         raise EvidenceError("evidence_file: is not set, and this inventory has no directory; set it")
-    return found
+    return default

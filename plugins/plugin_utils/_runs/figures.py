@@ -1,9 +1,9 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What only the controller knows of a site, as metrics: the age of secrets, rotations under way, proven copies.
+"""Site metrics that only the controller knows: secret age, rotations in progress and backup restore tests.
 
-All values are moments, in seconds since 1970, so that the text stays as it is until something happens.
+All values are Unix timestamps, so the output only changes when an event occurs.
 """
 
 from __future__ import annotations
@@ -24,16 +24,16 @@ HELP = {
 
 
 def metrics(secrets: Mapping[str, Secret], records: Iterable[Record], drilled: Iterable[str]) -> str:
-    """Return the text that Prometheus reads.
+    """Return the metrics in the Prometheus text format.
 
-    secrets: by path. records: the evidence. drilled: services whose copies can be proven.
+    secrets: by path. records: the audit log. drilled: the services that support restore drills.
     """
-    found: dict[str, list[str]] = {name: [] for name in HELP}
-    for name, label, key, when in [*_of_secrets(secrets), *_proofs(secrets, records, set(drilled))]:
-        found[name].append(f'{name}{{{label}="{key}"}} {when.timestamp():.0f}')
+    samples: dict[str, list[str]] = {name: [] for name in HELP}
+    for name, label, key, timestamp in [*_of_secrets(secrets), *_proofs(secrets, records, set(drilled))]:
+        samples[name].append(f'{name}{{{label}="{key}"}} {timestamp.timestamp():.0f}')
     return "".join(
         f"# HELP {name} {HELP[name]}\n# TYPE {name} gauge\n" + "\n".join([*lines, ""])
-        for name, lines in found.items()
+        for name, lines in samples.items()
         if lines
     )
 
@@ -51,10 +51,12 @@ def _of_secrets(secrets: Mapping[str, Secret]) -> Iterator[tuple[str, str, str, 
 def _proofs(
     secrets: Mapping[str, Secret], records: Iterable[Record], drilled: set[str]
 ) -> Iterator[tuple[str, str, str, datetime]]:
-    proven = {service: secrets[f"{service}/backup"].created for service in drilled if f"{service}/backup" in secrets}
+    last_tested = {
+        service: secrets[f"{service}/backup"].created for service in drilled if f"{service}/backup" in secrets
+    }
     for record in records:
-        proof = record["operation"] in ("drill", "restore") and record.get("outcome") == "succeeded"
-        if proof and record.get("service") in proven:
-            proven[record["service"]] = record["time"]
-    for service, when in sorted(proven.items()):
-        yield "holdfast_copy_proven_seconds", "service", service, datetime.fromisoformat(when)
+        restored = record["operation"] in ("drill", "restore") and record.get("outcome") == "succeeded"
+        if restored and record.get("service") in last_tested:
+            last_tested[record["service"]] = record["time"]
+    for service, timestamp in sorted(last_tested.items()):
+        yield "holdfast_copy_proven_seconds", "service", service, datetime.fromisoformat(timestamp)

@@ -1,9 +1,9 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What a person is told of a run: how results read, and the figures of the table at its end.
+"""Format the results of a run, and collect the statistics for its summary table.
 
-Pure: nothing here talks to Ansible or to a terminal. The callback plugin ``progress`` feeds it.
+No I/O: nothing here accesses Ansible or a terminal. The ``progress`` callback plugin provides the events.
 """
 
 from __future__ import annotations
@@ -15,7 +15,7 @@ from typing import Any, Literal
 
 Outcome = Literal["ok", "failed", "unreachable"]
 
-# Actions that never leave the controller, by their full names.
+# The fully qualified names of actions that run only on the controller.
 CONTROLLER_ACTIONS = frozenset(
     {
         "holdfast.platform.secrets",
@@ -38,7 +38,7 @@ CONTROLLER_ACTIONS = frozenset(
     }
 )
 
-# Stock actions that run two modules on the host: stat, then copy or file (docs/decisions/0002-run-settings.md).
+# Built-in actions that run two modules on the host: stat, then copy or file (docs/decisions/0002-run-settings.md).
 STEPS = {"ansible.builtin.copy": 2, "ansible.builtin.template": 2}
 
 LOCAL_HOSTS = frozenset(("localhost", "127.0.0.1", "::1"))
@@ -47,30 +47,30 @@ MOST_OUTPUT_LINES = 12
 
 
 def service_name(roles: Sequence[str], play: str) -> str:
-    """Name the service that a task belongs to.
+    """Return the service that a task belongs to.
 
-    ``roles`` are the names of the roles around the task, the innermost first: a shared step belongs to the role
-    that asked for it, so the outermost counts, without its collection or directory. A task outside of roles, or in the
-    shared steps around a service's verb (a role whose name begins with _), belongs to its play.
+    ``roles`` are the names of the task's enclosing roles, innermost first. A shared step belongs to the role that
+    called it, so the outermost role counts, without its collection or directory. A task outside any role, or in the
+    shared steps around a service's operation (a role whose name starts with _), belongs to its play.
     """
     services = [name for name in (re.split("[./]", role)[-1] for role in roles) if not name.startswith("_")]
     return services[-1] if services else play
 
 
 def round_trips(action: str, result: Mapping[str, Any], *, local: bool = False, loop: bool = False) -> int:
-    """Count the module runs on the host behind one result.
+    """Count the module executions on the host for one result.
 
-    ``action`` is the resolved name of the action. A result may carry its own figure as ``round_trips``; otherwise a
-    module ran once, once more per retry, and in a loop once per item. ``local`` says that it ran on the controller.
+    ``action`` is the resolved name of the action. A result may report its own count as ``round_trips``. Otherwise a
+    module ran once, plus once per retry, and once per item in a loop. ``local`` means that it ran on the controller.
     """
     if local or result.get("skipped"):
         return 0
     items = result.get("results")
     if loop and isinstance(items, list):
         return sum(round_trips(action, item) for item in items if isinstance(item, Mapping))
-    own = result.get("round_trips")
-    if isinstance(own, int):
-        return own
+    reported = result.get("round_trips")
+    if isinstance(reported, int):
+        return reported
     if action in CONTROLLER_ACTIONS:
         return 0
     attempts = result.get("attempts")
@@ -78,7 +78,7 @@ def round_trips(action: str, result: Mapping[str, Any], *, local: bool = False, 
 
 
 def changed_paths(result: Mapping[str, Any]) -> list[str]:
-    """Say which paths a bundle changed: ``/etc/hosts (content)``, at most MOST_PATHS of them and how many more."""
+    """List the paths that a bundle changed, such as ``/etc/hosts (content)``. Paths over MAX_PATHS are only counted."""
     paths = result.get("paths")
     if not isinstance(paths, list):
         return []
@@ -93,7 +93,7 @@ def _names_a_path(entry: object) -> bool:
 
 
 def as_lines(value: object) -> list[str]:
-    """Give a message as lines of text; a list is one item per line."""
+    """Split a message into lines. A list becomes one line per item."""
     if isinstance(value, str):
         return value.rstrip().splitlines()
     if isinstance(value, (list, tuple)):
@@ -102,20 +102,20 @@ def as_lines(value: object) -> list[str]:
 
 
 def failure_lines(result: Mapping[str, Any]) -> list[str]:
-    """Say why a result failed: its message first, then the end of what the program said."""
+    """Return the cause of a failure: the message, then the last lines of the command's output."""
     lines = as_lines(result.get("msg") or result.get("censored") or "no message")
     if "rc" in result:
         lines.append(f"return code {result['rc']}")
     for key in ("stderr", "module_stderr", "stdout", "module_stdout"):
-        said = as_lines(result.get(key) or "")
-        if said and not set(said) <= set(lines):
-            lines += [f"| {line}" for line in said[-MOST_OUTPUT_LINES:]]
+        output = as_lines(result.get(key) or "")
+        if output and not set(output) <= set(lines):
+            lines += [f"| {line}" for line in output[-MOST_OUTPUT_LINES:]]
             break
     return lines
 
 
 def changed_items(results: object, label: Any = str) -> list[str]:
-    """Label the items of a loop that changed something; ``label`` turns an item's result into text."""
+    """Return the labels of the changed items of a loop. ``label`` converts an item's result to a string."""
     if not isinstance(results, list):
         return []
     return [label(item) for item in results if isinstance(item, Mapping) and item.get("changed")]
@@ -123,8 +123,11 @@ def changed_items(results: object, label: Any = str) -> list[str]:
 
 @dataclass
 class Line:
-    """The figures of one service: round trips by host, changed results, seconds, those of the controller's processors,
-    and the task that each host lost."""
+    """The statistics of one service.
+
+    Round trips by host, changed results, elapsed seconds, controller CPU seconds, and the task on which each host
+    failed or became unreachable.
+    """
 
     trips: dict[str, int] = field(default_factory=dict)
     changed: int = 0
@@ -134,13 +137,15 @@ class Line:
     unreachable: dict[str, str] = field(default_factory=dict)
 
     def marks(self) -> str:
-        """Name the lost hosts and the task that lost each."""
-        lost = [("UNREACHABLE", self.unreachable), ("FAILED", self.failed)]
-        return "; ".join(f"{word} {host} ({task})" for word, hosts in lost for host, task in sorted(hosts.items()))
+        """List the unreachable and failed hosts, each with its task."""
+        groups = [("UNREACHABLE", self.unreachable), ("FAILED", self.failed)]
+        return "; ".join(
+            f"{status} {host} ({task})" for status, hosts in groups for host, task in sorted(hosts.items())
+        )
 
 
 class Tally:
-    """Adds up what the services of a run cost. Times are seconds of any clock that only goes forward."""
+    """The statistics of a run by service. Times are seconds on any monotonic clock."""
 
     def __init__(self, now: float) -> None:
         self.lines: dict[str, Line] = {}
@@ -149,9 +154,9 @@ class Tally:
         self._used = 0.0
 
     def enter(self, service: str | None, now: float, used: float = 0.0) -> None:
-        """A task of ``service`` starts now; the time since the last one belongs to the last one's service.
+        """Start a task of ``service``, and charge the time since the previous task to that task's service.
 
-        used: seconds that the controller's processors have worked for this run.
+        used: the CPU seconds that this run has used on the controller.
         """
         if self._service is not None:
             line = self._line(self._service)
@@ -170,14 +175,14 @@ class Tally:
             line.unreachable[host] = task
 
     def close(self, now: float, used: float = 0.0, *, failed: Collection[str], unreachable: Collection[str]) -> None:
-        """The run is over. Only these hosts are lost: what was rescued or ignored is forgotten."""
+        """End the run. Only the listed hosts count as failed or unreachable; rescued and ignored errors are dropped."""
         self.enter(None, now, used)
         for line in self.lines.values():
             line.failed = {host: task for host, task in line.failed.items() if host in failed}
             line.unreachable = {host: task for host, task in line.unreachable.items() if host in unreachable}
 
     def seconds(self) -> float:
-        """Seconds from the start to the last event."""
+        """Return the seconds from the start to the last event."""
         return self._now - self._started
 
     def table(self) -> list[str]:
@@ -190,14 +195,13 @@ class Tally:
             rows.append((name, *map(str, counts), line.marks()))
         hosts = {host for line in lines.values() for host in line.trips}
         changed = sum(line.changed for line in lines.values())
-        trips_in_all = sum(sum(line.trips.values()) for line in lines.values())
-        rows.append(("total", str(len(hosts)), str(changed), f"{self.seconds():.1f}", str(trips_in_all), "", ""))
+        total_trips = sum(sum(line.trips.values()) for line in lines.values())
+        rows.append(("total", str(len(hosts)), str(changed), f"{self.seconds():.1f}", str(total_trips), "", ""))
         widths = [max(len(row[column]) for row in rows) for column in range(6)]
         return [_aligned(row, widths) for row in rows]
 
     def figures(self) -> dict[str, Any]:
-        """Give the figures as data: seconds, those of the controller's processors, and for each service the same with
-        what changed and the round trips by host."""
+        """Return elapsed and controller CPU seconds, in total and by service with changes and round trips by host."""
         services = {
             name: {
                 "changed": line.changed,
@@ -221,11 +225,11 @@ def _aligned(row: Sequence[str], widths: Sequence[int]) -> str:
 
 
 def clock(seconds: float) -> str:
-    """Write a duration as minutes and seconds: ``2:05``."""
+    """Format a duration as minutes and seconds: ``2:05``."""
     minutes, rest = divmod(int(seconds), 60)
     return f"{minutes}:{rest:02d}"
 
 
 def fitted(text: str, columns: int) -> str:
-    """Cut a text so that it takes less than one line of a terminal."""
+    """Truncate a string to less than one terminal line."""
     return text if len(text) < columns else text[: max(columns - 4, 0)] + "..."

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Hand a playbook's result to a program: as JSON in the file that `site_result_file` names."""
+"""Pass a playbook's result to the caller, as JSON in the file that `site_result_file` specifies."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ from ansible_collections.holdfast.platform.plugins.module_utils._host import dur
 
 
 def deliver(result: Mapping[str, Any], variables: Mapping[str, Any], templar: Any) -> dict[str, Any]:
-    """Write the result if a file is named. Returns an action's result, whose `lines` are what is left to print."""
+    """Write the result if a file is set. Return an action result whose `lines` remain to be printed."""
     path = templar.template(variables.get("site_result_file"))
     if not path:
         return {"changed": False, "round_trips": 0, "lines": result["lines"]}

@@ -1,9 +1,9 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What each task of each host would do anew for its templates, as each has a process of its own: done once.
+"""Do templating work once that Ansible would repeat in the worker process of every task and host.
 
-This reaches into Ansible. One that is made in another way does all that it always does, and nothing is lost.
+This uses Ansible internals. If they change, Ansible falls back to its normal behavior, and nothing breaks.
 """
 
 from __future__ import annotations
@@ -25,29 +25,31 @@ except ImportError:
     bits = None
 
 COLLECTION = Path(__file__).resolve().parents[3]
-#: How Ansible calls the place of the collection's roles, in a checkout too.
+#: The path of the collection's roles as Ansible reports it, also in a checkout.
 ROLES = "/ansible_collections/holdfast/platform/roles/"
 
 
 def know(loader: Any, one: str, ours: Sequence[str]) -> None:
-    """Let filters or tests be found at once. `one` is any that Ansible has, `ours` are those of this collection.
+    """Preload filters or tests. `one` is any built-in plugin, and `ours` are the plugins of this collection.
 
-    For each that is not its own, Ansible looks at all files of a collection; and so it does for each of Jinja's.
+    Otherwise Ansible scans all files of a collection for each plugin that is not built in, including Jinja's own.
     """
-    loader.get(f"ansible.builtin.{one}")  # now it knows its own
-    known = getattr(loader, "_cached_non_collection_wrappers", {})
+    loader.get(f"ansible.builtin.{one}")  # loads all built-in plugins
+    wrappers = getattr(loader, "_cached_non_collection_wrappers", {})
     for name in (f"holdfast.platform.{name}" for name in ours):
-        known[name] = loader.get(name)
-    for name, made in getattr(bits, f"_BUILTIN_{loader.type.upper()}S", {}).items():
-        made._original_path = made._original_path or filters.__file__  # `length` is Python's own, and has no file
-        known.setdefault(name, made)
+        wrappers[name] = loader.get(name)
+    for name, wrapper in getattr(bits, f"_BUILTIN_{loader.type.upper()}S", {}).items():
+        wrapper._original_path = (
+            wrapper._original_path or filters.__file__
+        )  # `length` is a Python built-in without a file
+        wrappers.setdefault(name, wrapper)
 
 
 def keep(collection: Path = COLLECTION) -> None:
-    """Keep what Jinja made of templates of this collection's roles, the expressions in their YAML among them.
+    """Cache the compiled Jinja templates of this collection's roles, including the expressions in their YAML.
 
-    It lies beside the collection from run to run, as bytecode would, if that directory can be written. Templates of a
-    site are never kept: passwords may stand in them.
+    Like Python bytecode, the cache persists in the collection's directory if that is writable. A site's templates are
+    never cached, because they may contain passwords.
     """
     try:
         environment, context = bits.AnsibleEnvironment, bits._TemplateCompileContext
@@ -59,26 +61,26 @@ def keep(collection: Path = COLLECTION) -> None:
         directory.mkdir(parents=True, exist_ok=True)
     if not directory.is_dir():
         return
-    kept = FileSystemBytecodeCache(str(directory), "%s")
-    compiled: Callable[..., CodeType] = environment.compile
+    bytecode_cache = FileSystemBytecodeCache(str(directory), "%s")
+    original_compile: Callable[..., CodeType] = environment.compile
 
     def compile_(self: Any, source: Any, *args: Any, **options: Any) -> CodeType:
         origin = None if args or options or not isinstance(source, str) else Origin.get_tag(source)
-        if origin is None or not any(place in str(origin.path) for place in (ROLES, f"{collection}/roles/")):
-            return compiled(self, source, *args, **options)
-        now = context.current(optional=True)
+        if origin is None or not any(prefix in str(origin.path) for prefix in (ROLES, f"{collection}/roles/")):
+            return original_compile(self, source, *args, **options)
+        current = context.current(optional=True)
         key = [
             str(source),
-            now and now.escape_backslashes,
+            current and current.escape_backslashes,
             sorted(self.extensions),
-            *(getattr(self, one) for one in fields),
+            *(getattr(self, field) for field in fields),
         ]
         with suppress(OSError):
-            bucket = kept.get_bucket(self, repr(key), None, source)
+            bucket = bytecode_cache.get_bucket(self, repr(key), None, source)
             if bucket.code is None:
-                bucket.code = compiled(self, source)
-                kept.set_bucket(bucket)
+                bucket.code = original_compile(self, source)
+                bytecode_cache.set_bucket(bucket)
             return bucket.code
-        return compiled(self, source)
+        return original_compile(self, source)
 
     environment.compile = compile_

@@ -1,15 +1,15 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The catalogue: what the house knows of every service, read from `roles/<service>/meta/service.yml`.
+"""The catalog: the descriptors of all services, read from `roles/<service>/meta/service.yml`.
 
-Services are roles of this collection, of other collections, and of the site itself: where Ansible looks for roles
-(`roles_path`), and in `roles/` beside the site file.
+Services are roles of this collection, of other collections, or of the site itself. A site's roles are in Ansible's
+`roles_path`, or in `roles/` next to the site file.
 
-A service can have parts, such as an agent on every host beside a server: `roles/shop/parts/agent/` is the role of the
-service `shop_agent`.
+A service can have parts, such as an agent on every host in addition to a server: `roles/shop/parts/agent/` is the role
+of the service `shop_agent`.
 
-The structure of a descriptor is in `schemas/service.json`; docs/architecture.md explains its keys.
+`schemas/service.json` defines the structure of a descriptor, and docs/descriptor.md explains its keys.
 """
 
 from __future__ import annotations
@@ -36,13 +36,13 @@ from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems i
 
 ROLES = Path(__file__).resolve().parents[3] / "roles"
 COLLECTION = "holdfast.platform"
-#: Directories of roles that a run's site file brought with it: known before Ansible forks its workers.
+#: Role directories added by the run's site file. They are registered before Ansible forks its workers.
 _brought: dict[Path, None] = {}
 TIERS = ("edge", "app", "data", "ops")
-# Words that a flow's `from`, or Ansible, has taken.
+# Names reserved by a flow's `from` or by Ansible.
 RESERVED = frozenset({"admin", "backups", "clients", "pods", "site", "all", "ungrouped"})
 
-# What a service that makes backups has by itself: the passphrase of its repositories, and its key for the stores.
+# The implicit secrets of a service with backups: its repository passphrase, and its SSH key for the backup stores.
 BACKUP_SECRETS: Mapping[str, Mapping[str, Any]] = {
     "backup": {"length": 48, "rotation": "dual"},
     "backup_ssh": {"kind": "ssh_key", "rotation": "dual"},
@@ -50,15 +50,15 @@ BACKUP_SECRETS: Mapping[str, Mapping[str, Any]] = {
 
 
 class CatalogueError(InvalidError):
-    """A descriptor is wrong, or a service was asked for that no descriptor knows."""
+    """A descriptor is invalid, or a requested service has no descriptor."""
 
 
 @dataclass(frozen=True)
 class Port:
-    """A port that a service listens on; `number` is the default. A site may override it unless it is `fixed`.
+    """A port that a service listens on. `number` is the default, which a site may override unless it is `fixed`.
 
-    Only flows of the service itself lead to one that is `closed`. Who listens on one that is `kept` before a first run
-    is the service itself. beside: it listens there only where the site has one of these services.
+    closed: only the service's own flows lead to the port. kept: a process that listens on it before the first
+    deployment is the service itself. beside: the port is used only if the site has one of these services.
     last: the end of a range from which the service picks free ports; the firewall opens all of it.
     """
 
@@ -74,7 +74,7 @@ class Port:
 
 @dataclass(frozen=True)
 class Flow:
-    """Who may connect to a port: `sources` are services, `tier/<tier>`, `admin`, `clients`, `site`, ..."""
+    """The sources that may connect to a port: services, `tier/<tier>`, `admin`, `clients`, `site`, ..."""
 
     sources: tuple[str, ...]
     to: str
@@ -82,12 +82,12 @@ class Flow:
 
 @dataclass(frozen=True)
 class SecretPolicy:
-    """How a secret is made and renewed. `owner` is the service, no lifetime: kept for ever.
+    """How a secret is generated and rotated. `owner` is the service. A secret without a lifetime never expires.
 
-    kind: text, or one for which length and alphabet mean nothing: ssh_key (an Ed25519 key pair), ec_key (a P-256 key)
-    or ca (a P-256 key and the certificate that it signed for itself).
-    length: in characters; for base64 in bytes, before they are encoded.
-    alphabet: alnum, hex, base64, uuid or bootstrap (a token of Kubernetes).
+    kind: text, or a kind that ignores length and alphabet: ssh_key (an Ed25519 key pair), ec_key (a P-256 key) or ca
+    (a P-256 key with a self-signed certificate).
+    length: in characters; for base64, in bytes before encoding.
+    alphabet: alnum, hex, base64, uuid or bootstrap (a Kubernetes bootstrap token).
     rotation: replace (one value at a time), dual (two at once), alternate (users a and b), none.
     """
 
@@ -102,9 +102,9 @@ class SecretPolicy:
 
 @dataclass(frozen=True)
 class Certificate:
-    """A certificate of each member. `owner` and `group` are system names, `usage` is of server and client.
+    """A certificate that each member gets. `owner` and `group` are system names. `usage` is server, client or both.
 
-    `names` are further subject names, each `<name>.<site_domain>`. `ports`: names of those where it is served.
+    names: additional subject names, each `<name>.<site_domain>`. ports: the ports that serve the certificate.
     """
 
     service: str
@@ -118,7 +118,7 @@ class Certificate:
 
 @dataclass(frozen=True)
 class Endpoint:
-    """Where to ask a member for something: a port's name and a path."""
+    """An endpoint of a member: a port name and a path."""
 
     port: str
     path: str = "/"
@@ -126,11 +126,11 @@ class Endpoint:
 
 @dataclass(frozen=True)
 class Metrics:
-    """Where a member gives its metrics. `name` tells several of one service apart, and is empty for a single one.
+    """A member's metrics endpoint. `name` distinguishes a service's endpoints, and is empty if it has only one.
 
-    server_name: what its certificate names, where that is not the host's address. user, secret: what it wants to be
-    asked with, a token where there is no user. ca: the secret of who signs its certificate, where it is not the site's
-    CA. Both secrets are the service's own, or another one's, `owner/name`. Clients always show their certificate.
+    server_name: the name in its certificate, if that is not the host's address. user, secret: its credentials; without
+    a user, the secret is a token. ca: the secret of the CA that signs its certificate, if that is not the site's CA.
+    Both secrets are the service's own, or `owner/name` of another service. Clients always present their certificate.
     """
 
     name: str
@@ -145,7 +145,7 @@ class Metrics:
 
 @dataclass(frozen=True)
 class Backup:
-    """How a service is backed up, how often, and how much may be lost (its RPO; by default what `every` says)."""
+    """A service's backup method, interval and RPO. The RPO defaults to `every`."""
 
     method: str
     every: timedelta
@@ -154,10 +154,10 @@ class Backup:
 
 @dataclass(frozen=True)
 class Use:
-    """What a service needs of another one to be its client: a user with a secret of its own, and what it may touch.
+    """A service's account on another service: a user with its own secret, and that user's permissions.
 
-    `prefixes` are key prefixes, for services that keep keys. Keys that match a pattern of `forget` are left out when
-    that service is restored, because they are true for their own time alone.
+    `prefixes` are key prefixes, for key-value stores. Keys that match a pattern in `forget` are skipped when that
+    service is restored, because they were only valid at the time of the backup.
     """
 
     service: str
@@ -169,8 +169,7 @@ class Use:
 
 @dataclass(frozen=True)
 class Logs:
-    """Where a service tells what it does: units beside the one of its own name, files, those that say who did what, and
-    those of containers that it runs for others."""
+    """A service's log sources: units other than its own, files, audit logs, and logs of the containers that it runs."""
 
     units: tuple[str, ...] = ()
     files: tuple[str, ...] = ()
@@ -182,7 +181,7 @@ class Logs:
 class Connect:
     """How clients connect.
 
-    ports: names of ports, the main one first. users: the role variable that declares users by name. user, secret: the
+    ports: port names, the main port first. users: the role variable that declares users by name. user, secret: the
     built-in account. settings: {label: role variable}. example: a client's command line, with placeholders.
     """
 
@@ -198,19 +197,23 @@ class Connect:
 class Service:
     """One descriptor.
 
-    reads: secrets of other services (`owner/name`) that its files are made of, logins for metrics included. inputs:
-    {variable of the role: {key: form}}, for variables that hold entries by name. connects: {service: names of the ports
-    that it is a client of}. scrapes: whether it reads the metrics of all services. probes: its port where it is told
-    whom to ask whether they serve; empty for one that asks nobody. role: by which Ansible finds it, a full name or a
-    directory. directory: where the role lies. title: what its plays are called.
-    hosts: {verb: pattern of hosts}, where they are not the service's own; empty for what another service calls.
-    last: verbs for which it comes after the others. follows: services after whose upgrade it is brought up to date.
-    types: {variable of the role: declaration}, as `_site/quantities.py` reads them.
-    verbatim: variables whose values the service should get as they are written.
-    programs: what its hosts install from the mirror.
-    data: patterns of files that are there when a host has data of such a server, whoever set it up.
-    units: the systemd units of a member, the main one first; None where the descriptor does not name them.
-    leader: an endpoint that answers with status 200 on the leader only.
+    reads: secrets of other services (`owner/name`) that its files contain, including credentials for metrics.
+    inputs: {role variable: {key: type}}, for variables that contain named entries.
+    connects: {service: names of the ports that it connects to}.
+    scrapes: whether it scrapes the metrics of all services.
+    probes: the port on which it accepts probe requests; empty if it does not probe other services.
+    role: the fully qualified name or the directory by which Ansible finds the role.
+    directory: the role's directory.
+    title: the name of its plays.
+    hosts: {operation: host pattern}, if not the service's own hosts; empty for an operation that another service calls.
+    last: operations in which it runs after the other services.
+    follows: services whose upgrade also converges this one.
+    types: {role variable: declaration}, in the format of `_site/quantities.py`.
+    verbatim: variables whose values are passed to the service as written.
+    programs: the binaries that its hosts install from the mirror.
+    data: patterns of files that reveal existing data of such a server, whoever installed it.
+    units: the systemd units of a member, the main unit first; None if the descriptor does not list them.
+    leader: an endpoint that returns status 200 only on the leader.
     """
 
     name: str
@@ -251,44 +254,46 @@ class Service:
     connect: Connect | None = None
 
     def at(self, verb: str) -> str:
-        """Return the pattern of hosts where a verb runs; empty for one that another service calls.
+        """Return the host pattern of an operation, or an empty string if another service calls the operation.
 
-        An ordinary inventory has no group for what is everywhere.
+        An ordinary inventory has no group for a service that runs on every host.
         """
-        own = f"{{{{ '{self.name}' if '{self.name}' in groups else 'all' }}}}" if self.everywhere else self.name
-        return self.hosts.get(verb, own)
+        default = f"{{{{ '{self.name}' if '{self.name}' in groups else 'all' }}}}" if self.everywhere else self.name
+        return self.hosts.get(verb, default)
 
     def path(self, secret: str) -> str:
-        """Return `owner/name` of a secret that the descriptor names: one of its own, or another service's."""
+        """Return `owner/name` for a secret in the descriptor, which may belong to this service or to another."""
         return secret if "/" in secret else f"{self.name}/{secret}"
 
     def concerns(self, groups: Container[str]) -> bool:
-        """Tell whether an inventory with these groups has it."""
+        """Return whether an inventory with these groups includes this service."""
         return self.useful(groups.__contains__) if self.everywhere else self.name in groups
 
     def useful(self, has: Callable[[str], bool]) -> bool:
-        """Tell whether a site has what this service, which is everywhere, is a client of: one of those that it names
-        there, or else all that it connects to."""
+        """Return whether a site needs this service, which runs on every host.
+
+        It does if the site has any service listed in `everywhere` or, without a list, all services in `connects`.
+        """
         return any(map(has, self.beside)) if self.beside else all(map(has, self.connects))
 
     def spreads(self, site: Container[str]) -> bool:
-        """Tell whether all hosts of a site with these groups have it."""
+        """Return whether this service runs on all hosts of a site with these groups."""
         return self.everywhere and (not self.beside or self.useful(site.__contains__))
 
     @property
     def entrance(self) -> Endpoint | None:
-        """Where others find out whether a member serves; None for a service that nobody asks for anything."""
+        """The endpoint that shows whether a member is serving, or None for a service without clients."""
         return self.probe or self.login
 
     @property
     def rotates(self) -> bool:
-        """Whether it has to do with rotations. Without the verb it follows by what a run of the site does."""
+        """Whether it takes part in rotations. Without a `rotate` operation, its `main` operation applies them."""
         return "rotate" in self.verbs or bool(self.secrets or self.certificates or self.reads)
 
 
 @dataclass(frozen=True)
 class Catalogue:
-    """All services, by name in alphabetical order. `files` tells where each was described."""
+    """All services by name, in alphabetical order. `files` has the path of each descriptor."""
 
     services: Mapping[str, Service]
     files: Mapping[str, str]
@@ -296,30 +301,30 @@ class Catalogue:
     def service(self, name: str) -> Service:
         """Return a service.
 
-        :raises CatalogueError: there is none of that name.
+        :raises CatalogueError: unknown service.
         """
         try:
             return self.services[name]
         except KeyError:
             raise CatalogueError(
-                [Problem("catalogue", "service", name, "unknown service", nearest(name, self.services))]
+                [Problem("catalog", "service", name, "unknown service", nearest(name, self.services))]
             ) from None
 
     def plays(self, verb: str) -> list[Service]:
-        """Return the services that have a verb, in the order of its plays: who needs others leaves before them."""
+        """Return the services that support an operation, in play order. Removal runs in reverse dependency order."""
         ordered = [self.services[name] for name in self.order()]
-        able = [one for one in ordered if verb in one.verbs or (verb == "rotate" and one.rotates)]
-        able = [one for one in able if one.at(verb)]
+        supported = [one for one in ordered if verb in one.verbs or (verb == "rotate" and one.rotates)]
+        supported = [one for one in supported if one.at(verb)]
         if verb == "remove":
-            able.reverse()
+            supported.reverse()
         late = {one.name for one in ordered if verb in one.last}
-        for one in ordered if verb == "main" else ():  # a deployment keeps `after`
+        for one in ordered if verb == "main" else ():  # a deployment must respect `after`
             if late.intersection(one.after):
                 late.add(one.name)
-        return sorted(able, key=lambda service: service.name in late)
+        return sorted(supported, key=lambda service: service.name in late)
 
     def order(self) -> list[str]:
-        """Return the names so that each comes after those it needs; what is free to choose is alphabetical."""
+        """Return the service names in dependency order, breaking ties alphabetically."""
         placed: dict[str, None] = {}
         while len(placed) < len(self.services):
             ready = next(
@@ -341,7 +346,7 @@ class Catalogue:
         return (overrides or {}).get(service, {}).get(port, ports[port].number)
 
     def judge_ports(self, overrides: Mapping[str, Mapping[str, int]], file: str, key: str) -> list[Problem]:
-        """Find what a site's overrides can't move. `file` and `key` say where they stand."""
+        """Return the problems of a site's port overrides. `file` and `key` are their location."""
         problems = []
         for service, numbers in overrides.items():
             if service not in self.services:
@@ -354,13 +359,13 @@ class Catalogue:
                 problems.append(Problem(file, f"{key}.{service}.{port}", None, "unknown port", nearest(port, ports)))
             for port in numbers.keys() & ports.keys():
                 if ports[port].fixed and numbers[port] != ports[port].number:
-                    reason = f"{service} listens on {ports[port].number} and nowhere else"
-                    fix = "take it out; where another service needs this port, move that one"
+                    reason = f"{service} can only listen on port {ports[port].number}"
+                    fix = "remove the override; if another service needs this port, move that service's port"
                     problems.append(Problem(file, f"{key}.{service}.{port}", numbers[port], reason, fix))
         return problems
 
     def clashes(self, services: Iterable[Service], overrides: Mapping[str, Mapping[str, int]]) -> list[str]:
-        """Tell which of these services, on one host together, would listen on one port."""
+        """Describe the port conflicts between these services on one host."""
         taken: dict[tuple[int, str], str] = {}
         clashes = []
         for service in services:
@@ -373,12 +378,12 @@ class Catalogue:
         return clashes
 
     def placed(self, groups: Iterable[str]) -> list[Service]:
-        """Return the services of an inventory with these groups, those that are everywhere included."""
+        """Return the services of an inventory with these groups, including those that run on every host."""
         named = set(groups)
         return self.carried(named, named)
 
     def carried(self, groups: Container[str], site: Container[str]) -> list[Service]:
-        """Return the services of a host in these groups, at a site with those."""
+        """Return the services of a host in `groups`, at a site that has the groups in `site`."""
         return [service for name, service in self.services.items() if name in groups or service.spreads(site)]
 
     def secrets_of(self, services: Iterable[str]) -> list[SecretPolicy]:
@@ -389,7 +394,7 @@ class Catalogue:
         return [secret for name in sorted(set(services)) for secret in self.service(name).secrets]
 
     def backed_up(self, groups: Iterable[str]) -> list[Service]:
-        """Return the services of an inventory with these groups that make backups."""
+        """Return the services that have backups in an inventory with these groups."""
         return [service for service in self.placed(groups) if service.backup]
 
     def certificates_of(self, service: str) -> tuple[Certificate, ...]:
@@ -401,35 +406,38 @@ class Catalogue:
 
 
 def load(roots: Sequence[Path] | None = None, *, check: bool = True) -> Catalogue:
-    """Read all descriptors below the roots, which are directories of roles; by default all that a run can have.
+    """Read all descriptors in the role directories `roots`, by default all that are available to a run.
 
-    Read once per process. Without `check` a descriptor is taken as it is: that is for the many short processes of
-    a run, which would pay for the schema each time. The inventory plugin and the tests do check.
+    The result is cached per process. Without `check`, descriptors are not validated, which saves the cost of schema
+    validation in each of a run's many short-lived workers. The inventory plugin and the tests do validate.
 
     :raises CatalogueError: with every problem of every descriptor.
     """
-    given = (ROLES, *_others(), *_brought) if roots is None else tuple(roots)
+    directories = (ROLES, *_others(), *_brought) if roots is None else tuple(roots)
     if check:
-        _check(given)
-    return _built(given)
+        _check(directories)
+    return _built(directories)
 
 
 def bring(roles: Path) -> None:
-    """Let the services in a directory of roles be known from now on; Ansible may look there, too."""
+    """Add the services in a role directory to the catalog, unless Ansible already searches that directory."""
     if roles.resolve() not in {other.resolve() for other in _others()}:
         _brought[roles] = None
 
 
 @cache
 def _others() -> tuple[Path, ...]:
-    """Directories of roles: those of other collections, and where Ansible looks for roles."""
+    """Return the role directories of other collections, and Ansible's role search path."""
     places = AnsibleCollectionConfig.collection_paths if AnsibleCollectionConfig.collection_finder else ()
-    found = [path for place in places for path in Path(place).glob("ansible_collections/*/*/roles")]
-    return (*(path for path in found if _collection(path) != COLLECTION), *map(Path, constants.DEFAULT_ROLES_PATH))
+    directories = [path for place in places for path in Path(place).glob("ansible_collections/*/*/roles")]
+    return (
+        *(path for path in directories if _collection(path) != COLLECTION),
+        *map(Path, constants.DEFAULT_ROLES_PATH),
+    )
 
 
 def _collection(roles: Path) -> str:
-    """Return the collection that a directory of roles belongs to; empty when it belongs to none."""
+    """Return the collection that a role directory belongs to, or an empty string."""
     if roles == ROLES:
         return COLLECTION
     return ".".join(roles.parts[-3:-1]) if roles.parts[-4:-3] == ("ansible_collections",) else ""
@@ -437,7 +445,7 @@ def _collection(roles: Path) -> str:
 
 @dataclass(frozen=True)
 class _Descriptor:
-    """What a file holds; `file` is what messages call it, `role` how Ansible finds the role."""
+    """A parsed descriptor. `file` is its name in messages, and `role` is the name by which Ansible finds the role."""
 
     document: Mapping[str, Any]
     file: str
@@ -448,7 +456,7 @@ class _Descriptor:
 @cache
 def _read(roots: tuple[Path, ...]) -> Mapping[str, _Descriptor]:
     """Read the descriptors, by service."""
-    found: dict[str, _Descriptor] = {}
+    descriptors: dict[str, _Descriptor] = {}
     problems: list[Problem] = []
     roles = [path.parents[1] for root in roots for path in root.glob("*/meta/service.yml")]
     parts = [path.parents[1] for root in roots for path in root.glob("*/parts/*/meta/service.yml")]
@@ -456,26 +464,28 @@ def _read(roots: tuple[Path, ...]) -> Mapping[str, _Descriptor]:
     for role, name in sorted(named.items(), key=lambda item: item[1]):
         path, collection = role / "meta/service.yml", _collection(role.parent)
         file = "/".join(path.parts[-4:]) if collection == COLLECTION else str(path)
-        if name in found:
-            problems.append(Problem(file, "", name, f"the service is described in {found[name].file} too", "keep one"))
+        if name in descriptors:
+            problems.append(
+                Problem(file, "", name, f"the service is also defined in {descriptors[name].file}", "keep only one")
+            )
             continue
         try:
-            called = f"{collection}.{name}" if collection else str(role)
-            found[name] = _Descriptor(read(path, file), file, called, role)
+            role_name = f"{collection}.{name}" if collection else str(role)
+            descriptors[name] = _Descriptor(read(path, file), file, role_name, role)
         except InvalidError as error:
             problems += error.problems
     if problems:
         raise CatalogueError(problems)
-    return found
+    return descriptors
 
 
 @cache
 def _built(roots: tuple[Path, ...]) -> Catalogue:
-    found = _read(roots)
+    descriptors = _read(roots)
     try:
-        services = {name: _service(name, one) for name, one in found.items()}
-    except (KeyError, TypeError, ValueError, AttributeError):  # not of the schema's form: let the schema say so
-        _refuse(_structure(found))
+        services = {name: _service(name, one) for name, one in descriptors.items()}
+    except (KeyError, TypeError, ValueError, AttributeError):  # malformed: let schema validation report the cause
+        _refuse(_structure(descriptors))
         raise
     logins = dict.fromkeys(
         one.path(name)
@@ -487,7 +497,7 @@ def _built(roots: tuple[Path, ...]) -> Catalogue:
     services = {
         name: replace(one, reads=(*one.reads, *logins)) if one.scrapes else one for name, one in services.items()
     }
-    return Catalogue(services, {name: one.file for name, one in found.items()})
+    return Catalogue(services, {name: one.file for name, one in descriptors.items()})
 
 
 @cache
@@ -498,8 +508,8 @@ def _check(roots: tuple[Path, ...]) -> None:
     _refuse(list(_cycles(catalogue)))
 
 
-def _structure(found: Mapping[str, _Descriptor]) -> list[Problem]:
-    return [problem for one in found.values() for problem in structure(one.document, "service", one.file)]
+def _structure(descriptors: Mapping[str, _Descriptor]) -> list[Problem]:
+    return [problem for one in descriptors.values() for problem in structure(one.document, "service", one.file)]
 
 
 def _refuse(problems: list[Problem]) -> None:
@@ -508,7 +518,7 @@ def _refuse(problems: list[Problem]) -> None:
 
 
 def _service(name: str, descriptor: _Descriptor) -> Service:
-    """Make a service of a descriptor whose structure is right."""
+    """Build a service from a descriptor that matches the schema."""
     document = descriptor.document
 
     def listed(value: str | list[str]) -> tuple[str, ...]:
@@ -518,19 +528,19 @@ def _service(name: str, descriptor: _Descriptor) -> Service:
         lifetime = parse_duration(policy["lifetime"]) if "lifetime" in policy else None
         return SecretPolicy(owner=name, name=key, **{**policy, "lifetime": lifetime})
 
-    def backup(given: Mapping[str, Any]) -> Backup:
-        every = parse_duration(given["every"])
-        return Backup(given["method"], every, parse_duration(given["rpo"]) if "rpo" in given else every)
+    def backup(spec: Mapping[str, Any]) -> Backup:
+        every = parse_duration(spec["every"])
+        return Backup(spec["method"], every, parse_duration(spec["rpo"]) if "rpo" in spec else every)
 
-    def certificate(key: str, given: Mapping[str, Any]) -> Certificate:
+    def certificate(key: str, spec: Mapping[str, Any]) -> Certificate:
         return Certificate(
             service=name,
             name=key,
-            owner=given["owner"],
-            group=given.get("group", given["owner"]),
-            usage=tuple(given.get("usage", ("server", "client"))),
-            names=tuple(given.get("names", ())),
-            ports=tuple(given.get("ports", ())),
+            owner=spec["owner"],
+            group=spec.get("group", spec["owner"]),
+            usage=tuple(spec.get("usage", ("server", "client"))),
+            names=tuple(spec.get("names", ())),
+            ports=tuple(spec.get("ports", ())),
         )
 
     secrets = {**(BACKUP_SECRETS if "backup" in document else {}), **document.get("secrets", {})}
@@ -547,7 +557,7 @@ def _service(name: str, descriptor: _Descriptor) -> Service:
         ports={key: Port(key, **port) for key, port in document.get("ports", {}).items()},
         flows=tuple(Flow(listed(flow["from"]), flow["to"]) for flow in document.get("flows", ())),
         secrets=tuple(secret(key, policy) for key, policy in sorted(secrets.items())),
-        certificates=tuple(certificate(key, given) for key, given in sorted(document.get("certificates", {}).items())),
+        certificates=tuple(certificate(key, spec) for key, spec in sorted(document.get("certificates", {}).items())),
         metrics=tuple(_metrics(document.get("metrics", {}))),
         scrapes=document.get("scrapes", False),
         probes=document.get("probes", ""),
@@ -555,8 +565,8 @@ def _service(name: str, descriptor: _Descriptor) -> Service:
         login=Endpoint(**document["login"]) if "login" in document else None,
         backup=backup(document["backup"]) if "backup" in document else None,
         uses=tuple(
-            Use(name, other, given["secret"], tuple(given.get("prefixes", ())), tuple(given.get("forget", ())))
-            for other, given in sorted(document.get("uses", {}).items())
+            Use(name, other, spec["secret"], tuple(spec.get("prefixes", ())), tuple(spec.get("forget", ())))
+            for other, spec in sorted(document.get("uses", {}).items())
         ),
         connects={other: listed(ports) for other, ports in document.get("connects", {}).items()},
         logs=Logs(**{kind: tuple(places) for kind, places in document.get("logs", {}).items()}),
@@ -577,39 +587,39 @@ def _service(name: str, descriptor: _Descriptor) -> Service:
     )
 
 
-def _metrics(given: Mapping[str, Any]) -> Iterator[Metrics]:
+def _metrics(spec: Mapping[str, Any]) -> Iterator[Metrics]:
     """Read one endpoint, or several by name."""
-    several = given if all(isinstance(value, Mapping) for value in given.values()) else {"": given}
-    for name, endpoint in sorted(several.items()):
+    endpoints = spec if all(isinstance(value, Mapping) for value in spec.values()) else {"": spec}
+    for name, endpoint in sorted(endpoints.items()):
         yield Metrics(
             name, **{key: value for key, value in endpoint.items() if key != "login"}, **endpoint.get("login", {})
         )
 
 
 def _judged(catalogue: Catalogue, service: Service) -> Iterator[Problem]:
-    """Judge what a descriptor says about others, and about its own ports and secrets."""
-    file, known = catalogue.files[service.name], catalogue.services
+    """Validate a descriptor's references to other services, and to its own ports and secrets."""
+    file, services = catalogue.files[service.name], catalogue.services
     if service.name in RESERVED:
-        fix = f"rename it; taken: {', '.join(sorted(RESERVED))}"
-        yield Problem(file, "", service.name, "a service can't have this name", fix)
+        fix = f"rename the role; reserved names: {', '.join(sorted(RESERVED))}"
+        yield Problem(file, "", service.name, "this name is reserved", fix)
     if not re.fullmatch("[a-z][a-z0-9_]*", service.name):
-        fix = "rename the role: lower-case letters, digits and _, a letter first"
-        yield Problem(file, "", service.name, "Ansible can't call a group of hosts like this", fix)
+        fix = "rename the role: lowercase letters, digits and _, starting with a letter"
+        yield Problem(file, "", service.name, "not a valid Ansible group name", fix)
     lists = {"after": service.after, "follows": service.follows, "everywhere": service.beside}
     for key, names in {
         **lists,
         **{f"ports.{port.name}.beside": port.beside for port in service.ports.values()},
     }.items():
         for number, name in enumerate(names):
-            if name not in known:
-                yield Problem(file, f"{key}[{number}]", name, "unknown service", nearest(name, known))
+            if name not in services:
+                yield Problem(file, f"{key}[{number}]", name, "unknown service", nearest(name, services))
     secrets = {secret.name for secret in service.secrets}
     for use in service.uses:
-        if use.of not in known:
-            yield Problem(file, f"uses.{use.of}", None, "unknown service", nearest(use.of, known))
+        if use.of not in services:
+            yield Problem(file, f"uses.{use.of}", None, "unknown service", nearest(use.of, services))
         if use.secret not in secrets:
             yield Problem(file, f"uses.{use.of}.secret", use.secret, "unknown secret", nearest(use.secret, secrets))
-    owned = {f"{secret.owner}/{secret.name}" for one in known.values() for secret in one.secrets}
+    owned = {f"{secret.owner}/{secret.name}" for one in services.values() for secret in one.secrets}
     named = [(f"{_key(endpoint)}.login.secret", endpoint.secret) for endpoint in service.metrics]
     named += [(f"{_key(endpoint)}.ca", endpoint.ca) for endpoint in service.metrics]
     named += [("connect.secret", service.connect.secret)] if service.connect else []
@@ -631,7 +641,7 @@ def _judged_ports(catalogue: Catalogue, service: Service) -> Iterator[Problem]:
         other = numbers.setdefault((port.number, port.protocol), port.name)
         if other != port.name:
             key, fix = f"ports.{port.name}.number", "give each port its own number"
-            yield Problem(file, key, port.number, f"ports.{other} has it too", fix)
+            yield Problem(file, key, port.number, f"already used by ports.{other}", fix)
     for number, flow in enumerate(service.flows):
         for source in flow.sources:
             if source not in peers:
@@ -639,12 +649,12 @@ def _judged_ports(catalogue: Catalogue, service: Service) -> Iterator[Problem]:
                 yield Problem(file, key, source, "unknown service, tier or network", nearest(source, peers))
         if flow.to not in ports:
             yield Problem(file, f"flows[{number}].to", flow.to, "unknown port", nearest(flow.to, ports))
-    asked = [(_key(endpoint), endpoint.port) for endpoint in service.metrics]
+    port_references = [(_key(endpoint), endpoint.port) for endpoint in service.metrics]
     endpoints = {"probe": service.probe, "login": service.login, "leader": service.leader}
-    asked += [(key, one.port) for key, one in endpoints.items() if one]
+    port_references += [(key, one.port) for key, one in endpoints.items() if one]
     if service.probes and service.probes not in ports:
         yield Problem(file, "probes", service.probes, "unknown port", nearest(service.probes, ports))
-    for key, name in asked:
+    for key, name in port_references:
         if name not in ports:
             yield Problem(file, f"{key}.port", name, "unknown port", nearest(name, ports))
     lists = {f"certificates.{certificate.name}.ports": certificate.ports for certificate in service.certificates}
@@ -655,7 +665,7 @@ def _judged_ports(catalogue: Catalogue, service: Service) -> Iterator[Problem]:
 
 
 def _key(endpoint: Metrics) -> str:
-    """Return where an endpoint stands in its descriptor."""
+    """Return the key of an endpoint in its descriptor."""
     return f"metrics.{endpoint.name}" if endpoint.name else "metrics"
 
 
@@ -665,34 +675,36 @@ def _judged_clients(catalogue: Catalogue, service: Service) -> Iterator[Problem]
         if other not in catalogue.services:
             yield Problem(file, f"connects.{other}", None, "unknown service", nearest(other, catalogue.services))
             continue
-        theirs = catalogue.services[other].ports
+        other_ports = catalogue.services[other].ports
         for name in names:
-            if name not in theirs:
-                yield Problem(file, f"connects.{other}", name, "unknown port", nearest(name, theirs))
-            elif theirs[name].closed:
-                fix = f"take another port, or let {catalogue.files[other]} have a flow from {service.name}"
-                yield Problem(file, f"connects.{other}", name, "the port is closed to others", fix)
+            if name not in other_ports:
+                yield Problem(file, f"connects.{other}", name, "unknown port", nearest(name, other_ports))
+            elif other_ports[name].closed:
+                fix = f"use another port, or add a flow from {service.name} to {catalogue.files[other]}"
+                yield Problem(file, f"connects.{other}", name, "the port is closed to other services", fix)
 
 
 def _cycles(catalogue: Catalogue) -> Iterator[Problem]:
-    """Find services that come after each other in a ring: each ring once, told at its alphabetically first member."""
+    """Find dependency cycles. Each cycle is reported once, for its alphabetically first service."""
     for name in catalogue.services:
-        ring = _way_back(catalogue, name)
-        if ring and min(ring) == name:
-            way = " after ".join([*ring, name])
+        cycle = _way_back(catalogue, name)
+        if cycle and min(cycle) == name:
+            chain = " after ".join([*cycle, name])
             after = list(catalogue.services[name].after)
-            yield Problem(catalogue.files[name], "after", after, f"a ring: {way}", "take one of these out")
+            yield Problem(
+                catalogue.files[name], "after", after, f"dependency cycle: {chain}", "remove one of these dependencies"
+            )
 
 
 def _way_back(catalogue: Catalogue, start: str) -> list[str]:
-    """Return the shortest way from a service over `after` back to itself, without its end; [] when there is none."""
-    ways = [[start]]
+    """Return the shortest `after` cycle through a service, without repeating the start, or [] if there is none."""
+    paths = [[start]]
     seen: set[str] = set()
-    for way in ways:
-        for name in catalogue.services[way[-1]].after:
+    for path in paths:
+        for name in catalogue.services[path[-1]].after:
             if name == start:
-                return way
+                return path
             if name not in seen:
                 seen.add(name)
-                ways.append([*way, name])
+                paths.append([*path, name])
     return []

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A client's connection settings as text. Pure."""
+"""Format a client's connection settings as text. No I/O."""
 
 from __future__ import annotations
 
@@ -13,18 +13,17 @@ from typing import Any
 from ansible_collections.holdfast.platform.plugins.plugin_utils._runs import columns
 
 
-def example(template: Sequence[str], found: Mapping[str, Any]) -> str | None:
-    """Return a client's command line for a shell. It never holds the password. Of a list it takes the first entry."""
+def example(template: Sequence[str], info: Mapping[str, Any]) -> str | None:
+    """Return a client's shell command, without the password. For a list setting, the first entry is used."""
     values = {
         **{
-            label: value[0] if isinstance(value, list) and value else value
-            for label, value in found["settings"].items()
+            label: value[0] if isinstance(value, list) and value else value for label, value in info["settings"].items()
         },
-        "host": found["hosts"][0]["address"],
-        "name": found["name"],
-        "port": found["port"],
-        "user": found["user"],
-        "ca": found["ca_file"],
+        "host": info["hosts"][0]["address"],
+        "name": info["name"],
+        "port": info["port"],
+        "user": info["user"],
+        "ca": info["ca_file"],
     }
 
     def fill(match: re.Match[str]) -> str:
@@ -33,20 +32,20 @@ def example(template: Sequence[str], found: Mapping[str, Any]) -> str | None:
     return shlex.join(re.sub(r"\{(\w+)\}", fill, word) for word in template) or None
 
 
-def lines(found: Mapping[str, Any]) -> list[str]:
+def lines(info: Mapping[str, Any]) -> list[str]:
     """Return a line for each setting."""
-    hosts = [f"{host['address']} ({host['name']}, zone {host['zone']})" for host in found["hosts"]]
+    hosts = [f"{host['address']} ({host['name']}, zone {host['zone']})" for host in info["hosts"]]
     rows = [("Hosts" if number == 0 else "", host) for number, host in enumerate(hosts)]
-    rows += [("Name", f"{found['name']}, in the certificate of every member")] if found["name"] else []
-    rows.append(("Ports", ", ".join(f"{number} ({name})" for name, number in found["ports"].items())))
-    rows.append(("TLS CA", f"{found['ca_file']} on every host of the site"))
-    for label, value in found["settings"].items():
+    rows += [("Name", f"{info['name']}, in the certificate of every member")] if info["name"] else []
+    rows.append(("Ports", ", ".join(f"{number} ({name})" for name, number in info["ports"].items())))
+    rows.append(("TLS CA", f"{info['ca_file']} on every host of the site"))
+    for label, value in info["settings"].items():
         text = ", ".join(map(str, value)) if isinstance(value, list) else str(value)
         rows += [(label.replace("_", " ").capitalize(), text)] if text else []
-    if found["user"]:
-        rows.append(("User", found["user"]))
-        hidden = "hidden; add --show-password" if found["secret"] else "not among the site's secrets"
-        rows.append(("Password", found["password"] or hidden))
-    elif found["users"]:
-        rows.append(("Users", f"{', '.join(found['users'])}; choose one with --user"))
-    return [*columns.aligned(rows), *(["", found["example"]] if found["example"] else [])]
+    if info["user"]:
+        rows.append(("User", info["user"]))
+        hidden = "hidden; add --show-password" if info["secret"] else "not among the site's secrets"
+        rows.append(("Password", info["password"] or hidden))
+    elif info["users"]:
+        rows.append(("Users", f"{', '.join(info['users'])}; choose one with --user"))
+    return [*columns.aligned(rows), *(["", info["example"]] if info["example"] else [])]

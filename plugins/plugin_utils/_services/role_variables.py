@@ -27,30 +27,30 @@ def read(
     *,
     without: Container[str] = (),
 ) -> Any:
-    """Return `__<service>_<name>` as the role would see it on the current host; None when the role has none.
+    """Return `__<service>_<name>` as the role would see it on the current host, or None if it is not defined.
 
-    without: keys of a mapping that are left out without being evaluated.
+    without: keys of a mapping that are omitted without being evaluated.
     """
     if not defines(service, name):
         return None
     scope = _scope(service, variables, loader)
-    whole, value = templar.copy_with_new_env(available_variables=scope), scope[f"__{service.name}_{name}"]
+    scoped_templar, value = templar.copy_with_new_env(available_variables=scope), scope[f"__{service.name}_{name}"]
     if isinstance(value, Mapping):
-        return {key: whole.template(item) for key, item in value.items() if key not in without}
-    return whole.template(value)
+        return {key: scoped_templar.template(item) for key, item in value.items() if key not in without}
+    return scoped_templar.template(value)
 
 
 def public(service: Service, name: str, variables: Mapping[str, Any], templar: Any, loader: Any) -> Any:
-    """Return a variable that users may set, or else the role's default; None when there is neither."""
+    """Return the value of a public variable, falling back to the role's default and then to None."""
     scope = _scope(service, variables, loader)
     return templar.copy_with_new_env(available_variables=scope).template(scope.get(name))
 
 
 def _scope(service: Service, variables: Mapping[str, Any], loader: Any) -> dict[str, Any]:
-    """Return a host's variables between the role's defaults and its internal variables."""
+    """Return a host's variables merged over the role's defaults and under its internal variables."""
     files = (service.directory / part / "main.yml" for part in ("defaults", "vars"))
-    given, own = (_load(one, loader) for one in files)
-    return {**given, **variables, **own}
+    defaults, internal = (_load(file, loader) for file in files)
+    return {**defaults, **variables, **internal}
 
 
 def _load(file: Path, loader: Any) -> Mapping[str, Any]:

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Read third-party files that an inventory names: rule files, dashboards, exports and manifests."""
+"""Read third-party files that an inventory refers to: rule files, dashboards, exports and manifests."""
 
 from __future__ import annotations
 
@@ -32,12 +32,12 @@ for _tag in ("value", "timestamp"):
 
 
 def find(patterns: Iterable[str], directory: Path, variable: str) -> list[Path]:
-    """Return the files that paths or glob patterns name, each once. Relative ones start at `directory`.
+    """Return the files that match paths or glob patterns, without duplicates. Relative paths start at `directory`.
 
-    :raises InvalidError: a pattern matches no file, or a file is empty, as after a failed export. What the file
-        declared would otherwise be removed.
+    :raises InvalidError: a pattern matches no file, or a file is empty, such as after a failed export. Otherwise the
+        objects that the file declared would be removed.
     """
-    found: dict[Path, None] = {}
+    paths: dict[Path, None] = {}
     for pattern in patterns:
         path = directory / Path(pattern).expanduser()
         matches = [path] if path.is_file() else [directory / name for name in _matches(pattern, directory)]
@@ -49,8 +49,8 @@ def find(patterns: Iterable[str], directory: Path, variable: str) -> list[Path]:
             if file.stat().st_size < 16 and not text_of(file, str(file)).strip():
                 fix = f"export it again, or remove it from {variable}"
                 raise InvalidError([Problem(str(file), "", None, "is empty", fix)])
-        found |= dict.fromkeys(files)
-    return list(found)
+        paths |= dict.fromkeys(files)
+    return list(paths)
 
 
 def _matches(pattern: str, directory: Path) -> list[str]:

@@ -1,10 +1,10 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Facts are what a host says of itself, and never settings of the site.
+"""Prevent the facts that a host reports from overriding the site's settings.
 
-By default Ansible makes variables of them, and these win over the inventory (`inject_facts_as_vars`). Any module's
-answer can carry some, so root on one host could say that it has another one's address, and get its certificate.
+By default, Ansible injects facts as variables that take precedence over the inventory (`inject_facts_as_vars`). Any
+module result can contain facts, so root on one host could claim another host's address and obtain its certificate.
 """
 
 from __future__ import annotations
@@ -19,29 +19,29 @@ from ansible.errors import AnsibleError
 
 from ansible_collections.holdfast.platform.plugins.plugin_utils._services.catalogue import load
 
-#: How the names of settings begin that belong to no service.
+#: The name prefixes of settings that do not belong to a service.
 WORDS = ("address", "drain", "mirror", "recorded", "remove", "rotate", "rotation", "secrets", "site", "tier", "zone")
 
 
 @cache
 def _settings() -> re.Pattern[str]:
-    words = "|".join((*load(check=False).services, *WORDS))
-    return re.compile(rf"__|(?:{words})(?:_|$)")
+    prefixes = "|".join((*load(check=False).services, *WORDS))
+    return re.compile(rf"__|(?:{prefixes})(?:_|$)")
 
 
 def refuse_as_settings(variables: Mapping[str, Any], host: str = "") -> None:
-    """Make sure that no fact of a host takes the place of a setting. variables: of that host, as Ansible merges them.
+    """Check that no fact of a host overrides a setting. variables: the host's variables, as Ansible merges them.
 
-    :raises AnsibleError: there is one.
+    :raises AnsibleError: a fact overrides a setting.
     """
     if not C.INJECT_FACTS_AS_VARS:
         return
     facts = variables.get("ansible_facts") or {}
-    found = [name for name in facts if _settings().match(name) and variables.get(name) == facts[name]]
-    if found:
+    overriding = [name for name in facts if _settings().match(name) and variables.get(name) == facts[name]]
+    if overriding:
         raise AnsibleError(
-            f"{host or variables.get('inventory_hostname')} reports {', '.join(sorted(found))} as facts, which would "
-            "take the place of the site's own settings. No module does that by itself: somebody on that host may want "
-            "to be taken for another one. Look at it, and set `inject_facts_as_vars = false` in ansible.cfg (section "
-            "defaults), so that facts are no variables"
+            f"{host or variables.get('inventory_hostname')} reports {', '.join(sorted(overriding))} as facts, which "
+            "would override the site's settings. No module does that on its own: someone on that host may be trying to "
+            "impersonate another host. Investigate the host, and set `inject_facts_as_vars = false` in ansible.cfg "
+            "(section defaults), so that facts do not become variables"
         )

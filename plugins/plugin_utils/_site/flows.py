@@ -1,9 +1,9 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Who may connect to whom: the catalogue's flows, laid over an inventory.
+"""Resolve the catalog's flows against an inventory, to determine which addresses may connect to each port.
 
-Pure: what an inventory says comes through the small interface `Peers`.
+No I/O: inventory data comes through the small `Peers` interface.
 """
 
 from __future__ import annotations
@@ -24,7 +24,7 @@ Overrides = Mapping[str, Mapping[str, int]]
 
 
 class Peers(Protocol):
-    """What flows ask of an inventory. Addresses are texts."""
+    """The inventory queries that flows need. Addresses are strings."""
 
     def everyone(self) -> Iterable[str]:
         """Return the addresses of all hosts."""
@@ -36,18 +36,18 @@ class Peers(Protocol):
         """Return the addresses of the hosts in a tier."""
 
     def admin(self) -> Iterable[str]:
-        """Return the addresses and networks that administrators come from."""
+        """Return the addresses and networks that administrators connect from."""
 
     def clients(self) -> Iterable[str]:
-        """Return the networks that clients of the site come from."""
+        """Return the networks that the site's clients connect from."""
 
     def pods(self) -> Iterable[str]:
-        """Return the networks of the pods of a Kubernetes cluster."""
+        """Return the pod networks of a Kubernetes cluster."""
 
 
 @dataclass(frozen=True)
 class Inbound:
-    """What a host accepts at one port. `sources` are addresses and networks in order, none inside another."""
+    """The allowed sources of one port on a host. `sources` are sorted, non-overlapping addresses and networks."""
 
     service: str
     port_name: str
@@ -57,56 +57,56 @@ class Inbound:
 
 
 def sources(catalogue: Catalogue, peers: Peers, service: str, port: str) -> tuple[str, ...]:
-    """Return who may connect to a port of a service's members; nobody when no flow leads there.
+    """Return the sources that may connect to a port of a service's members. Empty if the port has no flow.
 
     :raises CatalogueError: unknown service or port.
     """
     catalogue.port(service, port)
-    named = _named(catalogue, catalogue.service(service), port)
-    return tuple(networks.merged(_addresses(catalogue, peers, named)))
+    source_names = _named(catalogue, catalogue.service(service), port)
+    return tuple(networks.merged(_addresses(catalogue, peers, source_names)))
 
 
 def inbound(catalogue: Catalogue, peers: Peers, services: Iterable[Service], overrides: Overrides) -> list[Inbound]:
-    """Return all that a host with these services accepts, in the order of start and then of the ports' names.
+    """Return the inbound flows of a host with these services, in dependency order and then by port name.
 
-    :raises CatalogueError: two of the services listen on one port, or an override names what there is not.
+    :raises CatalogueError: two services listen on the same port, or an override is for an unknown service or port.
     """
-    given = list(services)
+    host_services = list(services)
     problems = catalogue.judge_ports(overrides, "inventory", "site_ports")
-    for clash in catalogue.clashes(given, overrides):
-        problems.append(Problem("inventory", "site_ports", None, clash, "move one of them"))
+    for conflict in catalogue.clashes(host_services, overrides):
+        problems.append(Problem("inventory", "site_ports", None, conflict, "move one of them"))
     if problems:
         raise CatalogueError(problems)
     order = catalogue.order()
-    found = []
+    flows = []
     merged: dict[tuple[str, ...], tuple[str, ...]] = {}  # many ports have the same peers
-    for service in sorted(given, key=lambda service: order.index(service.name)):
+    for service in sorted(host_services, key=lambda service: order.index(service.name)):
         for name, port in sorted(service.ports.items()):
-            named = _named(catalogue, service, name)
-            if named not in merged:
-                merged[named] = tuple(networks.merged(_addresses(catalogue, peers, named)))
-            if merged[named]:
+            source_names = _named(catalogue, service, name)
+            if source_names not in merged:
+                merged[source_names] = tuple(networks.merged(_addresses(catalogue, peers, source_names)))
+            if merged[source_names]:
                 number = catalogue.port(service.name, name, overrides)
-                found.append(Inbound(service.name, name, number, port.protocol, merged[named]))
-    return found
+                flows.append(Inbound(service.name, name, number, port.protocol, merged[source_names]))
+    return flows
 
 
 def _named(catalogue: Catalogue, service: Service, port: str) -> tuple[str, ...]:
-    """Return what a service's flows name as sources of a port, and the services that say that they connect to it.
+    """Return a port's sources: those in the service's flows, and the services that declare it in `connects`.
 
-    Those that scrape connect to each port with metrics, those that probe to each entrance.
+    Services that scrape connect to every metrics port, and services that probe connect to every health endpoint.
     """
-    named = {source for flow in service.flows if flow.to == port for source in flow.sources}
+    source_names = {source for flow in service.flows if flow.to == port for source in flow.sources}
     clients = {one.name for one in catalogue.services.values() if port in one.connects.get(service.name, ())}
     if any(endpoint.port == port for endpoint in service.metrics):
         clients |= {one.name for one in catalogue.services.values() if one.scrapes}
     if service.entrance and service.entrance.port == port:
         clients |= {one.name for one in catalogue.services.values() if one.probes}
-    return tuple(sorted(named | clients))
+    return tuple(sorted(source_names | clients))
 
 
-def _addresses(catalogue: Catalogue, peers: Peers, named: Iterable[str]) -> Iterable[str]:
-    for source in named:
+def _addresses(catalogue: Catalogue, peers: Peers, source_names: Iterable[str]) -> Iterable[str]:
+    for source in source_names:
         if source == "admin":
             yield from peers.admin()
         elif source == "clients":

@@ -1,9 +1,9 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Warnings about variable files: what has no effect, and what YAML or Jinja reads differently from how it is written.
+"""Warnings about variable files: settings without effect, and values that YAML or Jinja would change.
 
-None is an error, because each may be intended.
+None of these is an error, because each may be intended.
 """
 
 from __future__ import annotations
@@ -23,10 +23,10 @@ from ansible import constants
 from ansible_collections.holdfast.platform.plugins.plugin_utils._site import inputs
 from ansible_collections.holdfast.platform.plugins.plugin_utils._site.templates import UNSAFE
 
-#: A top-level key that only the file of another program has, and where such a file belongs.
+#: Top-level keys that identify another application's file, with advice on where that file belongs.
 _FOREIGN = {
-    "_format_version": "a decK file; name it in kong_deck_files, or declare kong_services",
-    "rabbit_version": "a definitions export of RabbitMQ; name it in rabbitmq_definitions_files",
+    "_format_version": "a decK file; list it in kong_deck_files, or declare kong_services",
+    "rabbit_version": "a RabbitMQ definitions export; list it in rabbitmq_definitions_files",
 }
 #: Numbers whose value does not look like their spelling: octal, base 60, or with a trailing zero as in a version.
 _ALTERED = re.compile(r"0[0-9]+|[0-9]+(?::[0-9]+)+|[1-9][0-9]*\.[0-9]+0")
@@ -36,7 +36,7 @@ _TAG = "tag:yaml.org,2002:"
 
 @dataclass(frozen=True)
 class VariableFile:
-    """A file below group_vars or host_vars. `text` is empty for an encrypted one."""
+    """A file in group_vars or host_vars. `text` is empty for an encrypted file."""
 
     path: Path
     folder: Path
@@ -45,12 +45,12 @@ class VariableFile:
 
     @property
     def entry(self) -> Path:
-        """The file or directory, directly in the folder, that this file is or is in."""
+        """The top-level entry in the folder: this file, or the directory that contains it."""
         return self.folder / self.path.relative_to(self.folder).parts[0]
 
     @property
     def owner(self) -> str:
-        """The group or host that it is for."""
+        """The group or host that the file applies to."""
         return self.entry.stem if self.entry.suffix in constants.YAML_FILENAME_EXTENSIONS else self.entry.name
 
 
@@ -60,25 +60,25 @@ def warnings(files: Sequence[VariableFile], groups: Collection[str], hosts: Coll
     defined = Counter(name for file in files if file.text for name in file.variables)
     for file in files:
         for name, value in file.variables.items():
-            # A variable that a template refers to is somebody's own.
+            # A variable that a template refers to is user-defined, not a typo.
             if isinstance(name, str) and (hint := _variable(name, value, used=words[name] > defined[name])):
                 yield f"{file.path}: {name}: {hint}"
         yield from _misread(file)
     owners: dict[tuple[Path, str], list[VariableFile]] = {}
     for file in files:
         owners.setdefault((file.folder, file.owner), []).append(file)
-    for (folder, owner), own in owners.items():
+    for (folder, owner), owner_files in owners.items():
         kind, known = ("group", groups) if folder.name == "group_vars" else ("host", hosts)
         if owner not in known and (close := _close(owner, known, kind)):
-            yield f"{own[0].entry}: has no effect, the site has no {kind} {owner}; did you mean {close}?"
-        yield from _overridden(own)
+            yield f"{owner_files[0].entry}: has no effect, the site has no {kind} {owner}; did you mean {close}?"
+        yield from _overridden(owner_files)
 
 
 def _variable(name: str, value: Any, *, used: bool) -> str:
     option = inputs.option_of(name)
     if option is not None:
         emptied = value is None and option["type"] == "list" and option.get("default")
-        return "has no items, which replaces the default; write [] if you mean that" if emptied else ""
+        return "has no items, which replaces the default; write [] if that is intended" if emptied else ""
     if name in _FOREIGN:
         return f"this file has no effect here, it is {_FOREIGN[name]}"
     close = "" if used or name.startswith("ansible_") else _meant(name.lower())
@@ -87,7 +87,7 @@ def _variable(name: str, value: Any, *, used: bool) -> str:
 
 @cache
 def _meant(name: str) -> str:
-    """Return the known variable that a name differs from by a typing error, or by its last word."""
+    """Return the known variable that differs from a name by a typo or by its last word."""
     known = inputs.variable_names()
     close = difflib.get_close_matches(name, known, n=1, cutoff=0.9)
     shorter = name.rpartition("_")[0]
@@ -96,7 +96,7 @@ def _meant(name: str) -> str:
 
 
 def _close(owner: str, known: Collection[str], kind: str) -> str:
-    """Return the group or host that a file was probably meant for. Others may be of another inventory."""
+    """Return the group or host that a file was probably meant for. Other files may belong to another inventory."""
     if kind == "host":
         return next((name for name in (owner.lower(), owner.partition(".")[0]) if name in known), "")
     prefixed = [f"{prefix}_{owner}" for prefix in ("pool", "zone", "tier") if f"{prefix}_{owner}" in known]
@@ -104,7 +104,7 @@ def _close(owner: str, known: Collection[str], kind: str) -> str:
 
 
 def _overridden(files: Iterable[VariableFile]) -> Iterator[str]:
-    """Of the files of one group or host: those that Ansible skips, and variables that a later file replaces."""
+    """Warn about the files of one group or host that Ansible skips, and about variables that a later file replaces."""
     order = ["", *constants.YAML_FILENAME_EXTENSIONS]
     entries = {file.entry: order.index(file.entry.name.removeprefix(file.owner)) for file in files}
     read, *skipped = sorted(entries, key=entries.__getitem__)
@@ -119,7 +119,7 @@ def _overridden(files: Iterable[VariableFile]) -> Iterator[str]:
 
 
 def _misread(file: VariableFile) -> Iterator[str]:
-    """Name the values that do not reach the program as they are written, without showing them."""
+    """Warn about values that do not reach the service as written, without showing the values."""
     root = yaml.compose(file.text, Loader=getattr(yaml, "CSafeLoader", yaml.SafeLoader))
     for name, node in root.value if isinstance(root, yaml.MappingNode) else ():
         option = inputs.option_of(str(name.value)) or {}
@@ -128,9 +128,9 @@ def _misread(file: VariableFile) -> Iterator[str]:
         for key, scalar in _scalars(node, name.value):
             kind = scalar.tag.removeprefix(_TAG)
             if kind in ("int", "float") and _ALTERED.fullmatch(scalar.value):
-                yield f"{file.path}: {key}: YAML reads a number here and changes its digits; put it into quotes"
+                yield f"{file.path}: {key}: YAML parses this as a number and changes its digits; quote the value"
             elif option.get("verbatim") and kind == "bool" and scalar.value not in ("true", "false"):
-                yield f"{file.path}: {key}: YAML reads a boolean here; put it into quotes, or write true or false"
+                yield f"{file.path}: {key}: YAML parses this as a boolean; quote the value, or write true or false"
             elif option.get("verbatim") and kind == "str" and _MUSTACHE.search(scalar.value):
                 yield f"{file.path}: {key}: Ansible evaluates this as Jinja; {UNSAFE}"
 

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Names of hosts as inventories have them: short, full, or an address."""
+"""Inventory host names, which may be short names, FQDNs or addresses."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ from ipaddress import ip_address
 
 
 def full_name(host: str, domain: str | None) -> str:
-    """Return a host's name with its domain. An inventory may have full names; an address is none."""
+    """Return a host's FQDN. The inventory name may already be one, but an address does not count as one."""
     full = "." in host and not is_address(host)
     return host if full or not domain else f"{host}.{domain}"
 

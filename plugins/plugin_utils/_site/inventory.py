@@ -1,15 +1,15 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What lookups want to know of the inventory: hosts, their addresses, zones and tiers, without templating every host.
+"""Inventory queries for lookups: hosts with their addresses, zones and tiers, without templating every host.
 
-A lookup runs for each host of each task, in a process of its own, so what it reads must cost little. In an inventory
-of the site plugin the address is a plain variable of the host itself, and zone and tier are groups. In any other
-inventory they may stand in host_vars, group_vars or templates; then Ansible is asked for each host that is needed.
+A lookup runs in a separate process for every host and task, so its queries must be cheap. With the site plugin, the
+address is a plain host variable, and zone and tier are groups. In other inventories they may come from host_vars,
+group_vars or templates, so Ansible has to resolve them for each host that is needed.
 
-Who belongs to the site is not the same as who is in the inventory. Controllers leave hosts out of a run (AWX those that
-are disabled, or of another slice), and they stay members, whom firewalls have to let in. Other inventories of the run
-bring hosts that have no part in the site.
+The hosts of the site are not always the hosts of the inventory. Controllers omit hosts from a run (AWX omits disabled
+hosts and those of other job slices), but these hosts remain members, and firewalls must still allow them. The run's
+other inventories may add hosts that are not part of the site.
 """
 
 from __future__ import annotations
@@ -33,12 +33,12 @@ from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems i
     nearest,
 )
 
-#: Where pods have their addresses unless the site says otherwise; the range that flannel's own documents use.
+#: The default pod network, which is the range in flannel's documentation.
 POD_NETWORK = "10.244.0.0/16"
-#: Where a cluster's services have theirs.
+#: The default network for a cluster's services.
 SERVICE_NETWORK = "10.96.0.0/16"
-#: A group without hosts, whose one variable has the same name and says who is in the site: `Site.plan`. As a variable
-#: of all hosts it would stand in a listing once for each of them.
+#: A group without hosts. Its only variable has the same name and lists the site's hosts (`Site.plan`). As a variable of
+#: all hosts, it would be repeated for each host in an inventory listing.
 PLAN = "site_plan"
 
 
@@ -55,54 +55,58 @@ class Inventory:
         self._templar = templar
         self._groups: Mapping[str, list[str]] = variables["groups"]
         self._hostvars = variables["hostvars"]
-        self._planned = "site_zones" in variables  # by the site plugin
+        self._planned = "site_zones" in variables  # set by the site plugin
 
     def setting(self, name: str, default: Any) -> Any:
-        """Return a variable of the current host, its templates resolved."""
+        """Return a variable of the current host, with its templates resolved."""
         value = self._variables.get(name)
         return default if value is None else self._templar.template(value)
 
     def setting_of(self, service: str, name: str, default: Any) -> Any:
-        """Return a variable as the first host of a service has it, which the current host may not have."""
+        """Return a variable of a service's first host. The current host may not have that variable."""
         value = next((self._of(host, name) for host in self._names(service)), None)
         return default if value is None else value
 
     def settings(self, hosts: Iterable[str], name: str) -> dict[str, Any]:
-        """Return a variable of these hosts, by host; those that have none are not in it."""
+        """Return a variable of these hosts, by host. Hosts without the variable are omitted."""
         return {host: value for host in hosts if (value := self._of(host, name)) is not None}
 
     def left_out(self) -> list[str]:
-        """Return the hosts of the site that the controller left out of this run's inventory."""
+        """Return the hosts of the site that the controller omitted from this run's inventory."""
         return sorted(self._absent)
 
     def variables_of(self, host: str) -> Mapping[str, Any]:
-        """Return all variables of any host of the site, their templates as they are written."""
+        """Return all variables of any host of the site, with their templates unresolved."""
         if host not in self._absent:
             raw: Mapping[str, Any] = self._hostvars.raw_get(host)
             return raw
         # Controllers keep the groups, with their variables.
-        own, known = self._absent[host], self._hostvars._inventory.groups
-        near = [known[name] for name in ("all", f"pool_{own['pool']}", f"zone_{own['zone']}") if name in known]
-        groups = {*near, *(above for group in near for above in group.get_ancestors())}
+        host_vars, all_groups = self._absent[host], self._hostvars._inventory.groups
+        direct = [
+            all_groups[name]
+            for name in ("all", f"pool_{host_vars['pool']}", f"zone_{host_vars['zone']}")
+            if name in all_groups
+        ]
+        groups = {*direct, *(ancestor for group in direct for ancestor in group.get_ancestors())}
         run = {"inventory_hostname": host, "groups": self._groups, "hostvars": self._hostvars}
-        return {**get_group_vars(groups), **own, **self._hostvars._variable_manager.extra_vars, **run}
+        return {**get_group_vars(groups), **host_vars, **self._hostvars._variable_manager.extra_vars, **run}
 
     def overrides(self) -> Mapping[str, Mapping[str, int]]:
-        """Return the site's own port numbers, {service: {port: number}}.
+        """Return the site's port overrides, {service: {port: number}}.
 
-        :raises InventoryError: they are in another form.
+        :raises InventoryError: the overrides are malformed.
         """
-        made: dict[str, dict[str, int]] = {}
+        overrides: dict[str, dict[str, int]] = {}
         try:
             for service, ports in shaped(self.setting("site_ports", {}), {"type": "dict"}, "site_ports").items():
                 key = f"site_ports.{service}"
                 numbers = shaped(ports, {"type": "dict"}, key)
-                made[service] = {
+                overrides[service] = {
                     port: shaped(number, {"type": "int"}, f"{key}.{port}") for port, number in numbers.items()
                 }
         except UnfitError as error:
             raise InventoryError([Problem("inventory", *error.args)]) from None
-        return made
+        return overrides
 
     def groups_of_host(self) -> list[str]:
         """Return the groups that the current host is in."""
@@ -119,7 +123,7 @@ class Inventory:
     def hosts(self, group: str, catalogue: Catalogue) -> list[dict[str, str]]:
         """Return the hosts of a group, or of the whole `site`, as {name, address, zone, fqdn}, sorted by name.
 
-        A service that no host carries has none.
+        The list is empty for a service that no host runs.
 
         :raises InventoryError: no such group or service; a host without address or zone.
         """
@@ -147,14 +151,14 @@ class Inventory:
         ]
 
     def carriers(self, service: str, catalogue: Catalogue) -> list[str]:
-        """Return the names of the hosts that carry a service, or of the whole `site`; none for what is no service."""
-        known = catalogue.services.get(service)
-        if service == "site" or (known and known.spreads(self.groups_with_hosts())):
+        """Return the names of the hosts that run a service, or of the whole `site`. Empty for any other name."""
+        descriptor = catalogue.services.get(service)
+        if service == "site" or (descriptor and descriptor.spreads(self.groups_with_hosts())):
             return sorted(self._site)
-        return sorted(self._names(service)) if known else []
+        return sorted(self._names(service)) if descriptor else []
 
     def holders(self, secrets: Collection[str]) -> list[str]:
-        """Return the addresses of the hosts that have a file of credentials with one of these secrets."""
+        """Return the addresses of the hosts that have a credentials file with one of these secrets."""
         files = self.settings(self._site, "credentials_files") if secrets else {}
         return [
             self._address(name)
@@ -191,27 +195,27 @@ class Inventory:
 
     @cached_property
     def _plan(self) -> Mapping[str, Any]:
-        """Return who is in the site by its file, as `Site.plan` gives it; nobody in an ordinary inventory.
+        """Return the hosts and groups of the site file, as from `Site.plan`. Empty for an ordinary inventory.
 
-        :raises InventoryError: the site has services that this run does not know: firewalls would close their ports.
+        :raises InventoryError: the site has services that this run cannot find, so firewalls would close their ports.
         """
         inventory = getattr(self._hostvars, "_inventory", None) if self._planned else None
         group = inventory.groups.get(PLAN) if inventory is not None else None
         plan: Mapping[str, Any] = group.vars[PLAN] if group is not None else {"hosts": {}, "groups": {}}
         if unknown := [name for name in plan.get("services", ()) if name not in load(check=False).services]:
-            fix = f"name their directory in ansible.cfg: roles_path = {self._variables['site_directory']}/roles"
+            fix = f"set their directory in ansible.cfg: roles_path = {self._variables['site_directory']}/roles"
             raise InventoryError([Problem("inventory", "services", ", ".join(unknown), "not found in this run", fix)])
         return plan
 
     @cached_property
     def _absent(self) -> Mapping[str, Mapping[str, str]]:
-        """Return the hosts of the site that the controller left out of this run."""
+        """Return the hosts of the site that the controller omitted from this run."""
         planned = self._plan["hosts"]
         return {name: planned[name] for name in planned.keys() - set(self._groups["all"])}
 
     @cached_property
     def _site(self) -> list[str]:
-        """Return the hosts of the site: those of its file, and others that carry a service or have a zone."""
+        """Return the hosts of the site: those in the site file, and others that run a service or have a zone."""
         planned = self._plan["hosts"]
         others = [name for name in self._groups["all"] if name not in planned]
         services = load(check=False).services.keys() & self._groups.keys() if others else ()
@@ -219,13 +223,13 @@ class Inventory:
         return [*planned, *(name for name in others if name in members or self._of(name, "zone") not in (None, ""))]
 
     def _names(self, group: str) -> list[str]:
-        """Return the hosts of a group, those included that the controller left out."""
+        """Return the hosts of a group, including those that the controller omitted."""
         pools = self._plan["groups"].get(group, ())
         absent = [name for name, host in self._absent.items() if host["pool"] in pools]
         return [*self._groups.get(group, ()), *absent]
 
     def _of(self, host: str, name: str) -> Any:
-        """Return a variable of any host: the address where the site plugin put it, else what Ansible merges."""
+        """Return a variable of any host. The site plugin's address is read directly; Ansible merges all others."""
         if host in self._absent:
             if name in ("address", "zone", "pool"):
                 return self._absent[host][name]
@@ -233,11 +237,11 @@ class Inventory:
             return self._templar.copy_with_new_env(available_variables=raw).template(raw.get(name))
         if host not in self._hostvars:
             raise InventoryError([Problem("inventory", "hosts", host, "no such host", nearest(host, self._site))])
-        # hostvars[host] gathers and copies all there is for the host: 0.3 ms. There is no public way to ask for less.
+        # hostvars[host] merges and copies all of the host's variables, which takes 0.3 ms. No public API fetches less.
         inventory = getattr(self._hostvars, "_inventory", None) if self._planned else None
-        own = inventory.get_host(host).vars if inventory is not None else {}
-        if name == "address" and name in own:
-            return own[name]
+        host_vars = inventory.get_host(host).vars if inventory is not None else {}
+        if name == "address" and name in host_vars:
+            return host_vars[name]
         merged = self._hostvars[host]
         refuse_as_settings(merged, host)
         return merged.get(name)
@@ -245,7 +249,7 @@ class Inventory:
     def _address(self, host: str) -> str:
         address = self._of(host, "address") or self._of(host, "ansible_host") or host
         if not is_address(address):
-            reason = "a host needs an address, and this is none" if address != host else "a host needs an address"
+            reason = "a host needs an IP address, and this is not one" if address != host else "a host needs an address"
             problem = Problem(
                 "inventory", f"hosts.{host}.address", address, reason, f"set the variable `address` of {host}"
             )
@@ -253,10 +257,10 @@ class Inventory:
         return str(address)
 
     def _require_ipv4(self, service: str, hosts: Iterable[str]) -> None:
-        reason, fix = f"members of {service} need an IPv4 address", "set the variable `address` to one"
+        reason, fix = f"members of {service} need an IPv4 address", "set the variable `address` to an IPv4 address"
         addresses = {f"hosts.{host}.address": self._address(host) for host in hosts}
-        if wrong := [Problem("inventory", key, one, reason, fix) for key, one in addresses.items() if ":" in one]:
-            raise InventoryError(wrong)
+        if problems := [Problem("inventory", key, one, reason, fix) for key, one in addresses.items() if ":" in one]:
+            raise InventoryError(problems)
 
     def _zone(self, host: str) -> str:
         zone = self._zones[host] if host in self._zones else self._of(host, "zone")
@@ -269,6 +273,6 @@ class Inventory:
 
     @cached_property
     def _zones(self) -> dict[str, str]:
-        """Return {host: zone} of a planned inventory, where each zone is a group."""
+        """Return {host: zone} for an inventory from the site plugin, where each zone is a group."""
         names = [name for name in self._groups if name.startswith("zone_")] if self._planned else []
         return {host: name.removeprefix("zone_") for name in names for host in self._groups[name]}

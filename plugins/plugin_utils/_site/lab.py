@@ -1,9 +1,9 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Which lab is meant, where its state is, and what a run must know to reach its hosts.
+"""Locate the selected lab, and provide the connection variables for its hosts.
 
-A lab's state is the directory `<checkout>/.lab/<name>/`, which the lab tool fills: `lab.json` with the lab's
+A lab's state is the directory `<checkout>/.lab/<name>/`, which the lab tool populates: `lab.json` with the lab's
 name, site, network and packages_proxy, the SSH key `id_ed25519`, `known_hosts`, `vault-password`, `secrets/`.
 """
 
@@ -24,7 +24,7 @@ CHECKOUT = Path(__file__).resolve().parents[3]
 
 @dataclass(frozen=True)
 class Lab:
-    """A lab: its name, its directory, and what lab.json says ({} while it does not run)."""
+    """A lab's name, its directory, and the content of its lab.json ({} if the lab is not running)."""
 
     name: str
     directory: Path
@@ -53,14 +53,14 @@ class Lab:
 
 
 def find(environment: Mapping[str, str]) -> Lab:
-    """Return the lab that the environment means: HOLDFAST_LAB (default holdfast) in HOLDFAST_LAB_HOME (default .lab).
+    """Return the selected lab: HOLDFAST_LAB (default holdfast) in HOLDFAST_LAB_HOME (default .lab).
 
-    :raises InvalidError: the name can't be a lab's, or lab.json can't be read.
+    :raises InvalidError: the name is invalid, or lab.json cannot be read.
     """
     name = environment.get("HOLDFAST_LAB") or "holdfast"
     if not re.fullmatch(r"[a-z0-9][a-z0-9-]*", name):
         raise InvalidError(
-            [Problem("environment", "HOLDFAST_LAB", name, "not a lab's name", "use lower-case letters, digits and -")]
+            [Problem("environment", "HOLDFAST_LAB", name, "invalid lab name", "use lowercase letters, digits and -")]
         )
     directory = Path(environment.get("HOLDFAST_LAB_HOME") or CHECKOUT / ".lab") / name
     file = directory / "lab.json"
@@ -69,7 +69,7 @@ def find(environment: Mapping[str, str]) -> Lab:
     except FileNotFoundError:
         state = {}
     except (OSError, ValueError) as error:
-        raise InvalidError([Problem(str(file), "", None, f"can't be read: {error}", "start the lab again")]) from error
+        raise InvalidError([Problem(str(file), "", None, f"cannot be read: {error}", "start the lab again")]) from error
     if not isinstance(state, dict):
         raise InvalidError([Problem(str(file), "", state, "must be a mapping", "start the lab again")])
     return Lab(name, directory, state)

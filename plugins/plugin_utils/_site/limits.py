@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Limits on the files that people write or bring, checked before a file is loaded. docs/site.md states them."""
+"""Limits on user-supplied files, checked before a file is loaded. They are documented in docs/site.md."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ SECRETS_FILE_BYTES = 1024**2
 DEPTH = 100
 #: Scalars, lists and mappings of one file, with every alias expanded.
 VALUES = 500_000
-#: Problems that one message lists, and the characters of each.
+#: The number of problems that one message lists, and the length of each in characters.
 PROBLEMS = 50
 PROBLEM_LENGTH = 2000
 
@@ -27,9 +27,9 @@ class LimitError(yaml.MarkedYAMLError):
 
 
 def check_yaml(text: str) -> None:
-    """Measure a YAML text from its parser's events, which takes linear time whatever its aliases expand to.
+    """Check YAML against the limits from parser events, which takes linear time however far its aliases expand.
 
-    :raises yaml.YAMLError: it is no YAML, or exceeds a limit (LimitError).
+    :raises yaml.YAMLError: the text is not valid YAML, or exceeds a limit (LimitError).
     """
     total = 0
     anchors: dict[str, int] = {}

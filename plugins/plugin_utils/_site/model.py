@@ -1,11 +1,11 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The site model: from one short file to hosts, groups, addresses and ports, or to all that is wrong with the file.
+"""The site model: build hosts, groups, addresses and ports from the site file, or report all of its problems.
 
-Pure: it neither reads nor writes; the inventory plugin does. Work and memory grow linearly with the hosts, so
-addresses are whole numbers here and a plain host entry is not taken through the JSON schema.
-docs/site.md is the reference of the file.
+No I/O: the inventory plugin reads the file. Time and memory must grow linearly with the number of hosts, so addresses
+are integers here, and simple host entries bypass JSON schema validation.
+docs/site.md is the reference for the file.
 """
 
 from __future__ import annotations
@@ -29,7 +29,7 @@ from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems i
     structure,
 )
 
-# What the model itself says of a host: these can't be given as a host's or pool's variables.
+# Variables that the model sets for each host. They cannot be set as host or pool variables.
 OWN = frozenset({"address", "zone", "tier", "pool"})
 
 _HOST_KEYS = ({"name", "zone", "address"}, {"name", "zone", "address", "vars"})
@@ -37,7 +37,7 @@ _LABEL = re.compile(r"[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?")
 
 
 class SiteError(InvalidError):
-    """The site file can't work."""
+    """The site file is invalid."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -55,11 +55,11 @@ class Host:
 
 @dataclass(frozen=True)
 class Site:
-    """A site that works.
+    """A valid site.
 
-    `zones` is {zone: network or {tier: network}}. Every zone and pool is a group of hosts; `children` is
-    {group of a service or tier: groups of its pools}. `variables` is {group: {variable: value}}: zone, tier and pool
-    are said once for a group, not once for each host.
+    `zones` is {zone: network or {tier: network}}. Every zone and pool is a group of hosts. `children` is
+    {service or tier group: its pool groups}. `variables` is {group: {variable: value}}: zone, tier and pool are set
+    once per group, not once per host.
     """
 
     name: str
@@ -74,7 +74,7 @@ class Site:
     variables: Mapping[str, Mapping[str, Any]]
 
     def plan(self) -> dict[str, dict[str, Any]]:
-        """Return who is in the site, whomever a controller leaves out of a run.
+        """Return all hosts and groups of the site, including any that a controller omits from a run.
 
         {hosts: {name: {address, zone, pool}}, groups: {group: names of the pools that it consists of}}
         """
@@ -90,15 +90,15 @@ class Site:
 
 @dataclass
 class _Draft:
-    """A site in the making: what has been understood of the document, and the problems so far."""
+    """A site under construction: the parsed parts of the document, and the problems so far."""
 
     file: str
     document: Mapping[str, Any]
     catalogue: Catalogue
     problems: list[Problem] = field(default_factory=list)
-    # (zone, tier or None for all tiers) -> network; None where none is given, or what is given is no network
+    # (zone, tier or None for all tiers) -> network; None if the network is missing or invalid
     networks: dict[tuple[str, str | None], IPv4Network | None] = field(default_factory=dict)
-    # Networks that no host can be in, and the variables that set them
+    # Networks that must not contain a host, with the variables that set them
     inner: list[tuple[IPv4Network, str]] = field(default_factory=list)
     hosts: list[Host] = field(default_factory=list)
 
@@ -109,9 +109,9 @@ class _Draft:
 def build(
     document: Any, catalogue: Catalogue, file: str = "site.yml", inner: Mapping[str, Sequence[str]] | None = None
 ) -> Site:
-    """Make a site of its file's content.
+    """Build a site from the content of its file.
 
-    inner: the networks of pods and the like, by the variable that sets them. They count where a service has pods.
+    inner: the pod and service networks, by the variable that sets them. They apply only if a service has pods.
 
     :raises SiteError: with every problem that was found.
     """
@@ -141,33 +141,33 @@ def build(
 
 
 def carried_by(site: Site) -> list[str]:
-    """Return the groups that have hosts, services among them."""
+    """Return the groups that have hosts, including service groups."""
     pools = {f"pool_{host.pool}" for host in site.hosts}
     return [name for name, parts in site.children.items() if pools.intersection(parts)]
 
 
 def without_used(site: Site, catalogue: Catalogue) -> dict[str, list[str]]:
-    """Return what services of the site use and no host has, with these services."""
-    carried, found = carried_by(site), dict[str, list[str]]()
-    for name in sorted(catalogue.services.keys() & set(carried)):
+    """Return the services that no host runs but other services use, each with its dependents."""
+    deployed, missing = carried_by(site), dict[str, list[str]]()
+    for name in sorted(catalogue.services.keys() & set(deployed)):
         for use in catalogue.services[name].uses:
-            if use.of not in carried:
-                found.setdefault(use.of, []).append(name)
-    return found
+            if use.of not in deployed:
+                missing.setdefault(use.of, []).append(name)
+    return missing
 
 
 def without_copies(site: Site, catalogue: Catalogue) -> list[str]:
-    """Return the services that would make copies, and have no store that keeps them."""
-    carried = carried_by(site)
-    return [] if "backup_store" in carried else [service.name for service in catalogue.backed_up(carried)]
+    """Return the services that need backups if the site has no backup store."""
+    deployed = carried_by(site)
+    return [] if "backup_store" in deployed else [service.name for service in catalogue.backed_up(deployed)]
 
 
 def rebase(site: Site, network: str) -> Site:
-    """Move a site to another network of the same size: every address in `site.network` keeps its place within it.
+    """Move a site to another network of the same size. Every address in `site.network` keeps its offset.
 
-    This is how several labs of one file run side by side. Addresses outside of the site's network stay.
+    This lets several labs from one file run side by side. Addresses outside the site's network do not change.
 
-    :raises SiteError: `network` is none, or of another size.
+    :raises SiteError: `network` is invalid or has a different size.
     """
     if site.network is None or network == site.network:
         return site
@@ -177,7 +177,7 @@ def rebase(site: Site, network: str) -> Site:
     except ValueError:
         new = None
     if new is None or new.prefixlen != old.prefixlen:
-        reason = f"not a network of the size of the site's ({site.network})"
+        reason = f"not a network of the same size as the site's ({site.network})"
         raise SiteError([Problem("lab.json", "network", network, reason, "start the lab again")])
     shift = int(new.network_address) - int(old.network_address)
 
@@ -199,20 +199,20 @@ def rebase(site: Site, network: str) -> Site:
 
 
 def _structure(document: Any, file: str) -> list[Problem]:
-    """Judge the document by the schema, without hosts that are plainly right: it takes long over each."""
+    """Validate the document against the schema. Simple host entries are skipped, because validating each is slow."""
     pools = document.get("pools") if isinstance(document, dict) else None
     if not isinstance(pools, dict):
         return structure(document, "site", file)
-    odd = {
+    reduced = {
         name: pool | {"hosts": [entry for entry in pool["hosts"] if not _plain(entry)]}
         for name, pool in pools.items()
         if isinstance(pool, dict) and isinstance(pool.get("hosts"), list) and all(map(_plain, pool["hosts"]))
     }
-    return structure(document | {"pools": pools | odd}, "site", file)
+    return structure(document | {"pools": pools | reduced}, "site", file)
 
 
 def _plain(entry: Any) -> bool:
-    """Tell whether a host entry is certainly right for the schema."""
+    """Return whether a host entry certainly matches the schema."""
     return (
         type(entry) is dict
         and entry.keys() in _HOST_KEYS
@@ -229,7 +229,7 @@ def _variable(name: Any) -> bool:
 
 
 def _network(draft: _Draft, key: str, text: str) -> IPv4Network | None:
-    """Read a network; one with host bits, or none at all, is refused."""
+    """Parse a network, and report a problem if it is invalid or has host bits set."""
     address, _, length = text.partition("/")
     try:
         network = IPv4Network(text, strict=False)
@@ -237,46 +237,48 @@ def _network(draft: _Draft, key: str, text: str) -> IPv4Network | None:
         draft.refuse(key, text, "not an IPv4 network", "write it as 10.77.1.0/24")
         return None
     if not length:
-        draft.refuse(key, text, "a network without its length", f"write {text}/24, or the length that it has")
+        draft.refuse(key, text, "the network has no prefix length", f"write {text}/24, or the correct length")
         return None
     if str(network.network_address) != address:
-        draft.refuse(key, text, "an address within a network, not the network", f"write {network}")
+        draft.refuse(key, text, "a host address, not a network address", f"write {network}")
         return None
     return network
 
 
 def _read_networks(draft: _Draft, inner: Mapping[str, Sequence[str]]) -> None:
-    """Read the site's and the zones' networks: all inside the site's, none overlapping another, or one of `inner`."""
+    """Parse the site and zone networks. Zones must be inside the site's network, and overlap no zone or `inner`."""
     document = draft.document
-    whole = _network(draft, "network", document["network"]) if "network" in document else None
-    if document.get("lab") and not draft.problems and (whole is None or whole.prefixlen != 16):
+    site_network = _network(draft, "network", document["network"]) if "network" in document else None
+    if document.get("lab") and not draft.problems and (site_network is None or site_network.prefixlen != 16):
         reason = "a lab needs a network of 65,536 addresses"
-        draft.refuse("network", document.get("network"), reason, "give a /16 such as 10.77.0.0/16")
-    found: list[tuple[IPv4Network, str]] = []
-    for zone, given in document["zones"].items():
-        if "cidr" not in given:
+        draft.refuse("network", document.get("network"), reason, "use a /16 such as 10.77.0.0/16")
+    zone_networks: list[tuple[IPv4Network, str]] = []
+    for zone, zone_spec in document["zones"].items():
+        if "cidr" not in zone_spec:
             draft.networks[zone, None] = None
             if document.get("lab"):
-                draft.refuse(f"zones.{zone}.cidr", None, "missing", "give the network that the lab makes for the zone")
-        cidr = given.get("cidr", {})
+                draft.refuse(f"zones.{zone}.cidr", None, "missing", "specify the network to create for this lab zone")
+        cidr = zone_spec.get("cidr", {})
         for tier, text in [(None, cidr)] if isinstance(cidr, str) else cidr.items():
             key = f"zones.{zone}.cidr" + (f".{tier}" if tier else "")
             network = draft.networks[zone, tier] = _network(draft, key, text)
             if network is None:
                 continue
-            found.append((network, key))
-            if whole and not network.subnet_of(whole):
-                reason = f"outside of the site's network {whole}"
+            zone_networks.append((network, key))
+            if site_network and not network.subnet_of(site_network):
+                reason = f"outside the site's network {site_network}"
                 draft.refuse(key, text, reason, "move the zone into it, or widen `network`")
-    carried = (service for pool in document["pools"].values() for service in _services(draft, pool))
-    if any("pods" in flow.sources for service in carried for flow in service.flows):
-        beside = replace(draft, file="group_vars")  # where these stand; the problems are the same
-        draft.inner = [(network, name) for name, texts in inner.items() for network in _inner(beside, name, texts)]
-    _judge_overlaps(draft, found + draft.inner, inner)
+    deployed = (service for pool in document["pools"].values() for service in _services(draft, pool))
+    if any("pods" in flow.sources for service in deployed for flow in service.flows):
+        variables_draft = replace(draft, file="group_vars")  # reports their own file, but shares the list of problems
+        draft.inner = [
+            (network, name) for name, texts in inner.items() for network in _inner(variables_draft, name, texts)
+        ]
+    _judge_overlaps(draft, zone_networks + draft.inner, inner)
 
 
 def _inner(draft: _Draft, name: str, texts: Iterable[Any]) -> Iterator[IPv4Network]:
-    """Read the networks of a variable. Those of IPv6 are in nobody's way: zones have none."""
+    """Parse the networks of a variable. IPv6 networks cannot overlap a zone, because zones are IPv4 only."""
     for text in map(str, texts):
         with contextlib.suppress(ValueError):
             IPv6Network(text)
@@ -285,10 +287,10 @@ def _inner(draft: _Draft, name: str, texts: Iterable[Any]) -> Iterator[IPv4Netwo
             yield network
 
 
-def _judge_overlaps(draft: _Draft, found: list[tuple[IPv4Network, str]], inner: Container[str]) -> None:
-    """In order of addresses, a network can only overlap the one before it that reaches furthest."""
+def _judge_overlaps(draft: _Draft, candidates: list[tuple[IPv4Network, str]], inner: Container[str]) -> None:
+    """Report overlaps. In address order, a network can only overlap the earlier network that extends furthest."""
     furthest: tuple[IPv4Network, str] | None = None
-    for network, key in sorted(found):
+    for network, key in sorted(candidates):
         if furthest and network.overlaps(furthest[0]):
             reason = f"overlaps {furthest[1]} ({furthest[0]})"
             fix = "give every zone and tier its own network"
@@ -300,32 +302,32 @@ def _judge_overlaps(draft: _Draft, found: list[tuple[IPv4Network, str]], inner: 
 
 
 def _moved(variable: str) -> str:
-    return f"set {variable} in group_vars/all to a network of its own, before the cluster is formed"
+    return f"set {variable} in group_vars/all to an unused network before the cluster is bootstrapped"
 
 
 def _read_admin(draft: _Draft) -> tuple[str, ...]:
-    found = []
+    sources = []
     for number, text in enumerate(draft.document.get("admin", ())):
         key = f"admin[{number}]"
         if "/" in text:
-            found.append(str(_network(draft, key, text)))
+            sources.append(str(_network(draft, key, text)))
         elif all(_number(part.strip()) is not None for part in text.split("-")):
             try:
-                found += networks.parse(text, key)
+                sources += networks.parse(text, key)
             except UnfitError as error:
                 draft.refuse(*error.args)
         else:
             draft.refuse(key, text, "neither an IPv4 address nor a network", "write 10.0.0.5 or 10.0.0.0/24")
-    return tuple(found)
+    return tuple(sources)
 
 
-def _cidr(given: str | Mapping[str, str]) -> Any:
-    """Return a checked network, or one for each tier, in CIDR notation."""
-    return networks.parse(given, "")[0] if isinstance(given, str) else {tier: _cidr(one) for tier, one in given.items()}
+def _cidr(cidr: str | Mapping[str, str]) -> Any:
+    """Return a validated network, or one for each tier, in CIDR notation."""
+    return networks.parse(cidr, "")[0] if isinstance(cidr, str) else {tier: _cidr(one) for tier, one in cidr.items()}
 
 
 def _number(text: str) -> int | None:
-    """Return an IPv4 address as a number, None when it is none."""
+    """Return an IPv4 address as an integer, or None if it is invalid."""
     try:
         return int(IPv4Address(text))
     except AddressValueError:
@@ -333,7 +335,7 @@ def _number(text: str) -> int | None:
 
 
 def _read_pools(draft: _Draft) -> None:
-    """Judge the pools and make their hosts, listed or generated."""
+    """Validate the pools and build their listed or generated hosts."""
     services = draft.catalogue.services
     for name, pool in draft.document["pools"].items():
         key = f"pools.{name}"
@@ -347,7 +349,7 @@ def _read_pools(draft: _Draft) -> None:
             draft.hosts += _listed(draft, name, pool)
         elif not draft.document.get("lab"):
             fix = "list the hosts with their addresses under `hosts`"
-            draft.refuse(f"{key}.generate", None, "hosts are generated in labs only", fix)
+            draft.refuse(f"{key}.generate", None, "hosts can only be generated in a lab", fix)
         else:
             draft.hosts += _generated(draft, name, pool)
 
@@ -356,14 +358,14 @@ def _listed(draft: _Draft, name: str, pool: Mapping[str, Any]) -> Iterator[Host]
     tier = pool["tier"]
     for number, entry in enumerate(pool["hosts"]):
         where = f"pools.{name}.hosts[{number}]"
-        own = entry.get("vars", {})
-        if own:
-            _judge_variables(draft, f"{where}.vars", own)
-        yield Host(entry["name"], entry["zone"], tier, name, entry["address"], own, where)
+        host_vars = entry.get("vars", {})
+        if host_vars:
+            _judge_variables(draft, f"{where}.vars", host_vars)
+        yield Host(entry["name"], entry["zone"], tier, name, entry["address"], host_vars, where)
 
 
 def _generated(draft: _Draft, name: str, pool: Mapping[str, Any]) -> Iterator[Host]:
-    """Make a lab's hosts: `<pool>-<zone><n>`, from the `first` address of the zone's network on."""
+    """Generate a lab's hosts as `<pool>-<zone><n>`, starting at offset `first` in the zone's network."""
     generate, where = pool["generate"], f"pools.{name}.generate"
     for zone in generate["zones"]:
         network = _home(draft, zone, pool["tier"])
@@ -382,7 +384,7 @@ def _judge_variables(draft: _Draft, key: str, variables: MutableMapping[str, Any
 
 
 def _home(draft: _Draft, zone: str, tier: str) -> IPv4Network | str | None:
-    """Return the network of a tier in a zone, why there is none, or None when what is given has been refused."""
+    """Return a tier's network in a zone, the reason that it has none, or None if it is unset or was rejected."""
     for key in ((zone, tier), (zone, None)):
         if key in draft.networks:
             return draft.networks[key]
@@ -393,78 +395,88 @@ def _home(draft: _Draft, zone: str, tier: str) -> IPv4Network | str | None:
 
 def _zones_known(draft: _Draft, zone: str) -> str:
     zones = draft.document["zones"]
-    return f"give the network in zones.{zone}.cidr" if zone in zones else nearest(zone, zones)
+    return f"specify the network in zones.{zone}.cidr" if zone in zones else nearest(zone, zones)
 
 
 def _judge_hosts(draft: _Draft) -> None:
-    """Names and addresses are there once, and an address is one that a host of its zone and tier can have."""
+    """Check that names and addresses are unique, and that each address is valid for the host's zone and tier."""
     names: dict[str, str] = {}
     numbers: dict[int, str] = {}
-    homes: dict[tuple[str, str], IPv4Network | str | None] = {}
+    zone_networks: dict[tuple[str, str], IPv4Network | str | None] = {}
     groups = draft.catalogue.services.keys() | {"all", "ungrouped", "site"}
     for host in draft.hosts:
         if host.name in names:
             draft.refuse(
-                f"{host.where}.name", host.name, f"{names[host.name]} has it too", "give each host its own name"
+                f"{host.where}.name", host.name, f"already used by {names[host.name]}", "give each host a unique name"
             )
         names[host.name] = host.where
         if host.name in groups:
             draft.refuse(f"{host.where}.name", host.name, "a group has this name", "rename the host")
-        place = host.zone, host.tier
-        if place not in homes:
-            homes[place] = _home(draft, *place)
-        home = homes[place]
-        if isinstance(home, str):
-            draft.refuse(f"{host.where}.zone", host.zone, home, _zones_known(draft, host.zone))
+        location = host.zone, host.tier
+        if location not in zone_networks:
+            zone_networks[location] = _home(draft, *location)
+        zone_network = zone_networks[location]
+        if isinstance(zone_network, str):
+            draft.refuse(f"{host.where}.zone", host.zone, zone_network, _zones_known(draft, host.zone))
         number = _number(host.address)
         if number is None:
             draft.refuse(f"{host.where}.address", host.address, "not an IPv4 address", "write it as 10.77.1.11")
             continue
         if number in numbers:
             draft.refuse(
-                f"{host.where}.address", host.address, f"{numbers[number]} has it too", "give each host its own"
+                f"{host.where}.address",
+                host.address,
+                f"already used by {numbers[number]}",
+                "give each host a unique address",
             )
         numbers[number] = host.where
-        if isinstance(home, IPv4Network):
-            _judge_address(draft, host, number, home)
-        elif home is None:
+        if isinstance(zone_network, IPv4Network):
+            _judge_address(draft, host, number, zone_network)
+        elif zone_network is None:
             for network, variable in draft.inner:
                 if IPv4Address(number) in network:
                     reason = f"overlaps {variable} ({network})"
                     draft.refuse(f"{host.where}.address", host.address, reason, _moved(variable))
 
 
-def _judge_address(draft: _Draft, host: Host, number: int, home: IPv4Network) -> None:
-    first, last = int(home.network_address), int(home.broadcast_address)
+def _judge_address(draft: _Draft, host: Host, number: int, zone_network: IPv4Network) -> None:
+    first, last = int(zone_network.network_address), int(zone_network.broadcast_address)
     key = f"{host.where}.address"
     if not first <= number <= last:
-        fix = f"give an address of {home}, or another zone"
-        draft.refuse(key, host.address, f"outside of zone {host.zone}, tier {host.tier} ({home})", fix)
-    elif number in (first, last) and home.prefixlen < 31:  # a /31 has only these two: RFC 3021
-        draft.refuse(key, host.address, f"the network's own or broadcast address in {home}", "give one between them")
+        fix = f"use an address in {zone_network}, or another zone"
+        draft.refuse(key, host.address, f"outside zone {host.zone}, tier {host.tier} ({zone_network})", fix)
+    elif number in (first, last) and zone_network.prefixlen < 31:  # a /31 has only these two: RFC 3021
+        draft.refuse(
+            key, host.address, f"the network or broadcast address of {zone_network}", "use an address between them"
+        )
     elif number == first + 1 and draft.document.get("lab"):
-        draft.refuse(key, host.address, f"the gateway of {home} in a lab", "begin at 2 or later")
+        draft.refuse(key, host.address, f"the gateway of {zone_network} in a lab", "start at 2 or higher")
 
 
 def _services(draft: _Draft, pool: Mapping[str, Any]) -> list[Service]:
-    """Return what a pool's hosts carry, those services included that are everywhere."""
+    """Return the services of a pool's hosts, including those that run on every host."""
     site = {name for one in draft.document["pools"].values() for name in one.get("services", ())}
     return draft.catalogue.carried(pool.get("services", ()), site)
 
 
 def _judge_ports(draft: _Draft) -> None:
-    """The overrides name ports that there are, and no two services of a host listen on one port."""
+    """Check that the overrides refer to existing ports, and that no two services on a host share a port."""
     overrides = draft.document.get("ports", {})
     draft.problems += draft.catalogue.judge_ports(overrides, draft.file, "ports")
     for name, pool in draft.document["pools"].items():
-        for clash in draft.catalogue.clashes(_services(draft, pool), overrides):
-            draft.refuse(f"pools.{name}.services", None, clash, "move one in `ports`, or to another pool")
+        for conflict in draft.catalogue.clashes(_services(draft, pool), overrides):
+            draft.refuse(
+                f"pools.{name}.services",
+                None,
+                conflict,
+                "change one port in `ports`, or move one service to another pool",
+            )
 
 
 def _judge_quorum(draft: _Draft) -> None:
-    """A quorum service outlives the loss of any zone: an odd number of voters, no majority of them in one zone.
+    """Check that quorum services survive the loss of any zone: an odd number of voters, no majority in one zone.
 
-    One voter alone is a site without redundancy, which is the site's choice.
+    A single voter is allowed, because a site may choose to have no redundancy.
     """
     pools = draft.document["pools"]
     sizes = Counter((host.pool, host.zone) for host in draft.hosts)
@@ -477,18 +489,18 @@ def _judge_quorum(draft: _Draft) -> None:
                 voters[zone] += hosts
         count = voters.total()
         majority = count // 2 + 1
-        where = ", ".join(f"{zone}: {hosts}" for zone, hosts in sorted(voters.items()))
+        distribution = ", ".join(f"{zone}: {hosts}" for zone, hosts in sorted(voters.items()))
         if count and count % 2 == 0:
-            reason = f"{count} voters ({where}) outlive no more losses than {count - 1}"
+            reason = f"{count} voters ({distribution}) tolerate no more failures than {count - 1}"
             draft.refuse("pools", service.name, reason, f"place it on {count - 1} or {count + 1} hosts")
         for zone, hosts in voters.items():
             if count > 1 and hosts >= majority:
-                reason = f"zone {zone} holds {hosts} of {count} voters ({where}): without it there is no quorum"
+                reason = f"zone {zone} has {hosts} of {count} voters ({distribution}): without it there is no quorum"
                 draft.refuse("pools", service.name, reason, f"place at most {count - majority} in one zone")
 
 
 def _children(draft: _Draft) -> dict[str, list[str]]:
-    """Return which pools a service or a tier consists of; a service that is everywhere may have none."""
+    """Return the pools of each service and tier. A service that runs on every host may have none."""
     children: dict[str, list[str]] = {service.name: [] for service in _services(draft, {})}
     for name, pool in draft.document["pools"].items():
         parents = [*(service.name for service in _services(draft, pool)), f"tier_{pool['tier']}"]

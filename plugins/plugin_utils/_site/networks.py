@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Addresses and networks as people write them: CIDR, a netmask, or a range."""
+"""Parse addresses and networks in CIDR, netmask or range notation."""
 
 from __future__ import annotations
 
@@ -14,11 +14,11 @@ from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems i
 
 
 def parse(value: Any, key: str, *, strict: bool = True) -> list[str]:
-    """Return an address as it is, a network in CIDR notation, and a range as the networks that cover it exactly.
+    """Return an address unchanged, a network in CIDR notation, and a range as the networks that cover it exactly.
 
-    strict: refuse `10.0.0.5/24`, which may mean the host or its network.
+    strict: reject `10.0.0.5/24`, which may mean the host or its network.
 
-    :raises UnfitError: it is none of these.
+    :raises InvalidValueError: the value is none of these.
     """
     text = str(value).strip()
     try:
@@ -33,14 +33,14 @@ def parse(value: Any, key: str, *, strict: bool = True) -> list[str]:
         fix = "write 10.0.0.5 or 10.0.0.0/24"
         raise UnfitError(key, value, "neither an address nor a network", fix) from None
     if strict and network.ip != network.network:
-        raise UnfitError(key, value, "an address within a network, not the network", f"write {network.cidr}")
+        raise UnfitError(key, value, "a host address, not a network address", f"write {network.cidr}")
     return [str(network.cidr)]
 
 
 def merged(texts: Iterable[str]) -> list[str]:
-    """Sort by address and drop each entry that another one contains: an nftables set refuses overlapping intervals.
+    """Sort by address and drop entries contained in others, because an nftables set rejects overlapping intervals.
 
-    Adjacent entries stay apart, so that a host's address can be found in a firewall or in pg_hba.conf.
+    Adjacent entries are not merged, so that a host's address can be found in the firewall or in pg_hba.conf.
     """
     networks = {netaddr.IPNetwork(text): text for text in texts}
     kept: list[netaddr.IPNetwork] = []

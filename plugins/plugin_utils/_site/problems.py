@@ -1,10 +1,10 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What is wrong with a file that a person wrote, said so that the person can put it right.
+"""Report the problems in a user's file, each with its cause and its fix.
 
-A file is judged in two steps: its structure by a JSON schema, whose findings are put into our words here, then
-its meaning by the module that reads it. Every step reports all it finds, not only the first problem.
+A file is validated in two steps. A JSON schema checks its structure, and this module rewords the schema's errors. The
+module that reads the file then checks its meaning. Each step reports all problems, not only the first.
 """
 
 from __future__ import annotations
@@ -28,7 +28,7 @@ SCHEMAS = Path(__file__).parent / "schemas"
 
 @dataclass(frozen=True)
 class Problem:
-    """One finding: in which file, at which key, the value there, why it is wrong and what would be right."""
+    """One problem: its file, key and value, the cause and the fix."""
 
     file: str
     key: str
@@ -42,7 +42,7 @@ class Problem:
 
 
 class InvalidError(ValueError):
-    """A file can't be used. `problems` holds all findings, the message has a line for each of the first ones."""
+    """A file is invalid. `problems` has all problems, and the message has a line for each, up to a limit."""
 
     def __init__(self, problems: Iterable[Problem]) -> None:
         self.problems = tuple(problems)
@@ -50,7 +50,7 @@ class InvalidError(ValueError):
 
 
 class UnfitError(ValueError):
-    """A value is not of its type. The arguments are its key, the value, the reason and the fix."""
+    """A value does not match its type. The arguments are its key, the value, the reason and the fix."""
 
 
 def abridged(lines: Sequence[str]) -> list[str]:
@@ -61,13 +61,13 @@ def abridged(lines: Sequence[str]) -> list[str]:
 
 
 def shown(value: Any) -> str:
-    """Return a value as it stands in a message: JSON, at most 60 characters."""
+    """Format a value for a message, as JSON of at most 60 characters."""
     text = json.dumps(value, default=str, ensure_ascii=False)
     return text if len(text) <= 60 else f"{text[:57]}..."
 
 
 def nearest(word: Any, known: Iterable[str], what: str = "known") -> str:
-    """Return the advice for a word that is none of the known ones, the nearest of them first."""
+    """Return the advice for an unknown word: the closest match, then all known words."""
     names = sorted(known)
     same = [name for name in names if name.lower() == str(word).lower()]
     close = same or difflib.get_close_matches(str(word), names, n=1)
@@ -76,11 +76,11 @@ def nearest(word: Any, known: Iterable[str], what: str = "known") -> str:
 
 
 class TwiceError(yaml.constructor.ConstructorError):
-    """A mapping has a key twice. The message names the key, and no value."""
+    """A mapping has a duplicate key. The message includes the key, but no value."""
 
 
 class Loader(getattr(yaml, "CSafeLoader", yaml.SafeLoader)):  # type: ignore[misc]
-    """The safe loader, in C where it was built, that refuses a key given twice: YAML itself takes the last one."""
+    """A safe loader, in C if available, that rejects duplicate keys. Plain YAML loading keeps the last value."""
 
     def __init__(self, stream: Any) -> None:
         super().__init__(stream)
@@ -93,21 +93,21 @@ class Loader(getattr(yaml, "CSafeLoader", yaml.SafeLoader)):  # type: ignore[mis
             seen: set[str] = set()
             for key in [key for key, _ in node.value if isinstance(key, yaml.ScalarNode)]:
                 if key.value in seen:
-                    raise TwiceError(None, None, f"the key {key.value!r} stands here twice", key.start_mark)
+                    raise TwiceError(None, None, f"duplicate key {key.value!r}", key.start_mark)
                 seen.add(key.value)
         super().flatten_mapping(node)
 
 
 def bytes_of(path: Path, file: str, limit: int = limits.FILE_BYTES) -> bytes:
-    """Return the content of a file. `file` is what messages call it.
+    """Return the content of a file. `file` is its name in messages.
 
-    :raises InvalidError: it can't be read, or is larger than `limit` bytes.
+    :raises InvalidError: the file cannot be read, or is larger than `limit` bytes.
     """
     try:
         with path.open("rb") as stream:
             data = stream.read(limit + 1)
     except OSError as error:
-        problem = Problem(file, "", None, f"can't be read: {error.strerror}", "give a readable file")
+        problem = Problem(file, "", None, f"cannot be read: {error.strerror}", "specify a readable file")
         raise InvalidError([problem]) from error
     if len(data) > limit:
         raise InvalidError([Problem(file, "", None, f"larger than {limit >> 20} MiB", "split it")])
@@ -120,9 +120,9 @@ def text_of(path: Path, file: str) -> str:
 
 
 def read(path: Path, name: str | None = None) -> dict[str, Any]:
-    """Read a YAML file that must hold a mapping. `name` is what messages call it.
+    """Read a YAML file that must contain a mapping. `name` is its name in messages.
 
-    :raises InvalidError: it can't be read, is no YAML, has a key twice, exceeds a limit, or is no mapping.
+    :raises InvalidError: the file is unreadable, invalid YAML or not a mapping, has a duplicate key or exceeds a limit.
     """
     file = name or str(path)
     text = text_of(path, file)
@@ -143,11 +143,11 @@ def no_yaml(error: yaml.YAMLError, text: str, file: str) -> Problem:
     if isinstance(error, limits.LimitError):
         return Problem(file, where, None, str(error.problem), "simplify the file")
     reason = odd_space(text, mark) or getattr(error, "problem", None) or str(error)
-    return Problem(file, where, None, f"no valid YAML: {reason}", "correct the line")
+    return Problem(file, where, None, f"not valid YAML: {reason}", "correct the line")
 
 
 def unreadable(data: bytes, file: str) -> tuple[Problem, ...]:
-    """Return why Ansible can't read a file of variables: it is not UTF-8 or no YAML. It tells neither file nor line."""
+    """Return why Ansible cannot read a variable file: invalid UTF-8 or YAML. Ansible reports neither file nor line."""
     text = ""
     try:
         text = _utf8(data, file)
@@ -162,7 +162,7 @@ def unreadable(data: bytes, file: str) -> tuple[Problem, ...]:
 def decoded(data: bytes, file: str) -> str:
     """Return the text of a file in UTF-8, or in UTF-16 with a byte-order mark, as some editors save it.
 
-    :raises InvalidError: it is in neither.
+    :raises InvalidError: the file has neither encoding.
     """
     if data.startswith((codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE)):
         return data.decode("utf-16")
@@ -178,43 +178,43 @@ def _utf8(data: bytes, file: str) -> str:
 
 
 def odd_space(text: str, mark: Any) -> str:
-    """Say which white space YAML does not take where its parser gave up, at `mark`; empty when there is none."""
+    """Describe the invalid whitespace at the parser's error position `mark`, or return an empty string."""
     before, line = ["", *text.splitlines(), "", ""][mark.line : mark.line + 2] if mark else ("", "")
     if "\t" in line[: len(line) - len(line.lstrip())]:
-        return "begins with a tab, and YAML takes spaces alone there"
-    return "here or in the line before stands a non-breaking space" if "\xa0" in before + line else ""
+        return "starts with a tab, but YAML indentation must use spaces"
+    return "this line or the previous one contains a non-breaking space" if "\xa0" in before + line else ""
 
 
 def misread(value: bool) -> tuple[str, str]:
-    """Return the reason and the advice for a truth where a text belongs."""
-    return f"YAML reads {'yes and on as true' if value else 'no and off as false'}", "put the word into quotes"
+    """Return the reason and the fix for a boolean where a string is expected."""
+    return f"YAML reads {'yes and on as true' if value else 'no and off as false'}", "quote the value"
 
 
 @cache
 def _validator(schema: str) -> Any:
-    # Imported late: half of what this file costs, and a run whose inventory was checked does not need it again.
+    # Imported lazily: it is half of this module's import time, and a run does not need it after inventory validation.
     from jsonschema import Draft202012Validator  # noqa: PLC0415
 
     return Draft202012Validator(json.loads((SCHEMAS / f"{schema}.json").read_text(encoding="utf-8")))
 
 
 def structure(document: Any, schema: str, file: str) -> list[Problem]:
-    """Judge a document by `schemas/<schema>.json`, in which the description of every leaf says what is right."""
+    """Validate a document against `schemas/<schema>.json`. The description of each leaf serves as the fix."""
     problems = [problem for error in _validator(schema).iter_errors(document) for problem in _translated(error, file)]
     return sorted(problems, key=lambda problem: [part.zfill(6) for part in re.split(r"(\d+)", problem.key)])
 
 
 def _translated(error: Any, file: str) -> Iterator[Problem]:
-    """Put one finding of jsonschema into our words."""
+    """Convert one jsonschema error to problems."""
     key, value, schema = joined(error.absolute_path), error.instance, error.schema
-    right = schema.get("description", "")
+    expected = schema.get("description", "")
     is_name = "propertyNames" in list(error.relative_schema_path)[-2:]
     if isinstance(value, bool) and "string" in schema.get("type", ()):
         yield Problem(
             file, joined([*error.absolute_path, str(value).lower()]) if is_name else key, value, *misread(value)
         )
     elif is_name:
-        yield Problem(file, joined([*error.absolute_path, str(value)]), None, "not a valid name", right)
+        yield Problem(file, joined([*error.absolute_path, str(value)]), None, "not a valid name", expected)
     elif error.validator == "additionalProperties":
         known = schema.get("properties", {})
         for name in value.keys() - known.keys():
@@ -222,9 +222,13 @@ def _translated(error: Any, file: str) -> Iterator[Problem]:
             yield Problem(file, key, value[name], "unknown key", nearest(name, known))
     elif error.validator == "required":
         for name in [name for name in error.validator_value if name not in value]:
-            about = schema.get("properties", {}).get(name, {}).get("description", "")
+            description = schema.get("properties", {}).get(name, {}).get("description", "")
             yield Problem(
-                file, joined([*error.absolute_path, name]), None, "missing", f"give {about}" if about else "give it"
+                file,
+                joined([*error.absolute_path, name]),
+                None,
+                "missing",
+                f"specify {description}" if description else "add it",
             )
     elif error.validator == "enum":
         yield Problem(
@@ -235,18 +239,18 @@ def _translated(error: Any, file: str) -> Iterator[Problem]:
             nearest(value, map(str, error.validator_value), "possible"),
         )
     elif error.validator == "type":
-        yield Problem(file, key, value, f"must be {_words(error.validator_value)}", right or "correct the value")
+        yield Problem(file, key, value, f"must be {_words(error.validator_value)}", expected or "correct the value")
     elif error.validator == "uniqueItems":
-        yield Problem(file, key, value, "an item stands here twice", "name each once")
+        yield Problem(file, key, value, "contains a duplicate item", "list each item once")
     else:
-        yield Problem(file, key, value, "not valid here", right or error.message)
+        yield Problem(file, key, value, "not valid here", expected or error.message)
 
 
 _TYPES: Mapping[str, str] = {
     "object": "a mapping",
     "array": "a list",
-    "string": "a text",
-    "integer": "a whole number",
+    "string": "a string",
+    "integer": "an integer",
     "boolean": "true or false",
 }
 
@@ -256,7 +260,7 @@ def _words(types: str | list[str]) -> str:
 
 
 def joined(path: Iterable[str | int]) -> str:
-    """Return a key's path as people write it: `pools.data.hosts[2].address`."""
+    """Format a key path, such as `pools.data.hosts[2].address`."""
     text = ""
     for part in path:
         text += f"[{part}]" if isinstance(part, int) else f".{part}" if text else str(part)

@@ -1,12 +1,12 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Sizes, durations, counts and retention maps: the types that `types` in a descriptor gives to a role's variables.
+"""Sizes, durations, counts and retention maps: the types that a descriptor's `types` declares for role variables.
 
 A declaration has `type` and, by type:
 
 - size, duration: `unit` is the unit of a bare number and of the result, an integer. Without `unit` the value must
-  have one, and the result is the string. `min` and `max` are limits; `allow` lists values that pass as they are.
+  have one, and the result is the string. `min` and `max` are limits; `allow` lists values that pass unchanged.
 - count: `min` and `max`.
 - map: `values` is the declaration of each value, and `keys` lists the keys that are valid besides the default's.
   A partial map is merged with the default.
@@ -46,9 +46,9 @@ _EXAMPLES = {"size": "512MiB or 8GiB", "duration": "90s, 12h or 30d"}
 
 
 def converted(value: Any, declaration: Declaration, key: str, default: Any = None) -> Any:
-    """Return a value in the form that its declaration describes.
+    """Convert a value to the type that its declaration describes.
 
-    :raises UnfitError: it is not of that type, or out of range.
+    :raises InvalidValueError: the value is not of that type, or is out of range.
     """
     if declaration["type"] == "map":
         return _map(value, declaration, key, default or {})
@@ -76,7 +76,7 @@ def _amount(value: Any, declaration: Declaration, key: str) -> Fraction:
     kind, text = declaration["type"], str(value).strip()
     if kind == "count":
         if not re.fullmatch(r"[0-9]{1,20}", text):
-            raise UnfitError(key, value, "not a count", "write a whole number, 0 or more")
+            raise UnfitError(key, value, "not a count", "write an integer, 0 or more")
         return Fraction(text)
     if re.fullmatch(_NUMBER, text):
         if "unit" not in declaration:
@@ -96,11 +96,11 @@ def _parts(text: str) -> list[tuple[str, str]]:
 
 
 def _canonical(text: str, kind: str) -> str:
-    """Write a size as `50GB` and a duration as `90d`, with a whole number and one unit."""
+    """Format a size as `50GB` and a duration as `90d`, with an integer and one unit."""
     names = ("PB", "TB", "GB", "MB", "KB", "B") if kind == "size" else ("y", "w", "d", "h", "m", "s", "ms")
     lengths = {name: _amount(f"1{name}", {"type": kind}, "") for name in names}
     amount = int(_amount(text, {"type": kind}, ""))
-    # No larger unit than the one that was written: 14d stays 14d.
+    # Never use a larger unit than the input: 14d stays 14d.
     written = _amount(f"1{_parts(text.strip())[0][1]}", {"type": kind}, "")
     name = next(name for name, length in lengths.items() if length <= written and amount % length == 0)
     return f"{amount // lengths[name]}{name}"

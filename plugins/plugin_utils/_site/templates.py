@@ -13,7 +13,7 @@ from typing import Any
 from ansible.template import is_trusted_as_template
 from jinja2 import Environment, TemplateSyntaxError
 
-UNSAFE = "if it is a template of another program, write !unsafe in front of the value"
+UNSAFE = "if it is a template for another application, put !unsafe before the value"
 
 _JINJA = Environment(extensions=[f"jinja2.ext.{name}" for name in ("debug", "do", "i18n", "loopcontrols")])  # noqa: S701
 
@@ -35,7 +35,7 @@ def _valid(text: str) -> bool:
     if text.startswith("#jinja2:"):  # it has its own delimiters
         return True
     try:
-        # Ansible takes backslashes in string literals as they are; Jinja would decode them.
+        # Ansible leaves backslashes in string literals unchanged; Jinja would decode them.
         _JINJA.parse(re.sub(r"\\.", "__", text))
     except TemplateSyntaxError:
         return False

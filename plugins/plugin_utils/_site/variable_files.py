@@ -30,10 +30,10 @@ from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems i
 def check(
     directory: Path, loader: Any, own: Container[str], groups: Collection[str] = (), hosts: Collection[str] = ()
 ) -> list[str]:
-    """Convert the variables beside a site file and of the command line, and return the warnings about them.
+    """Convert the variables next to a site file and on the command line, and return the warnings about them.
 
-    Ansible's loader reads each file once and hands out the same object again, so what is changed here is what every
-    host, role and template gets. own: names that can't be set. groups, hosts: those that the inventory has.
+    Ansible's loader reads each file once and always returns the same object, so every host, role and template sees the
+    changes made here. own: names that cannot be set. groups, hosts: those in the inventory.
 
     :raises InvalidError: with every problem that was found.
     """
@@ -55,7 +55,7 @@ def check(
 
 
 def _load(file: str, loader: Any) -> tuple[str, Any]:
-    """Return the text of a file, which is empty if it is encrypted or only JSON can read it, and its content."""
+    """Return a file's text and its parsed content. The text is empty if the file is encrypted or only valid as JSON."""
     data = bytes_of(Path(file), file)
     text = ""
     if not is_encrypted(data):

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What lookups that are about the whole site, or about one host, have in common."""
+"""Base classes for lookups that cover the whole site or the current host."""
 
 from __future__ import annotations
 
@@ -18,24 +18,24 @@ from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems i
 
 
 class SiteLookup(LookupBase):  # type: ignore[misc]
-    """Takes no terms, and gives one item. about: what that is, as messages call it; whose: where it is looked for."""
+    """A lookup that takes no terms and returns one item. In messages, `about` names the item and `whose` its scope."""
 
     about: ClassVar[str]
     whose: ClassVar[str] = "the whole site"
 
     def services(self, catalogue: Catalogue, inventory: Inventory) -> list[Service]:
-        """Return the services that are meant."""
+        """Return the services in scope."""
         return catalogue.placed(inventory.groups_with_hosts())
 
     def found(self, services: Sequence[Service], catalogue: Catalogue, inventory: Inventory) -> Any:
-        """Make the item. services: those that have hosts in this inventory, or on the host. Raises InvalidError."""
+        """Build the item from the services of this inventory or of the current host. Raises InvalidError."""
         raise NotImplementedError
 
     def run(self, terms: list[str], variables: dict[str, Any] | None = None, **kwargs: Any) -> list[Any]:
-        """Return a list that holds the item."""
+        """Return the result as a single item."""
         self.set_options(var_options=variables, direct=kwargs)
         if terms:
-            raise AnsibleError(f"give no terms: {self.about} are those of {self.whose}")
+            raise AnsibleError(f"expected no terms: this lookup returns {self.about} of {self.whose}")
         try:
             catalogue, inventory = services_catalogue.load(check=False), Inventory(variables or {}, self._templar)
             return [self.found(self.services(catalogue, inventory), catalogue, inventory)]
@@ -44,11 +44,11 @@ class SiteLookup(LookupBase):  # type: ignore[misc]
 
 
 class HostLookup(SiteLookup):
-    """The same for the services of the current host."""
+    """A site lookup that is limited to the services of the current host."""
 
     about = "the services"
     whose = "the current host"
 
     def services(self, catalogue: Catalogue, inventory: Inventory) -> list[Service]:
-        """Return those of the host."""
+        """Return the services of the current host."""
         return inventory.carried(catalogue)

@@ -1,5 +1,5 @@
 ---
-# A program with settings in Consul, as its team would declare it.
+# An example application that stores its settings in Consul.
 consul_kv:
   shop/limits/orders: 100
   shop/features/new-checkout: true

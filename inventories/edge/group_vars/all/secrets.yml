@@ -1,5 +1,5 @@
 ---
-# What the Alertmanagers show to a receiver, and what people log in with at the edge.
+# The token that Alertmanager sends to a receiver, and the password for user logins at the edge.
 site_secrets:
   alertmanager: {pager: {}}
   nginx: {office: {rotation: alternate}}

@@ -1,4 +1,4 @@
 ---
-# The secret of a program, beside those that the catalogue declares.
+# An application's secret, in addition to those that the catalog declares.
 site_secrets:
   elasticsearch: {shop: {length: 32, rotation: alternate}}

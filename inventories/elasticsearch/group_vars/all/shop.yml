@@ -1,5 +1,5 @@
 ---
-# A program that indexes and searches, as its team would declare it.
+# An example application that indexes and searches documents.
 elasticsearch_index_templates:
   orders:
     index_patterns: [orders-*]
@@ -8,7 +8,7 @@ elasticsearch_index_templates:
       mappings: {properties: {item: {type: keyword}, placed: {type: date}}}
 elasticsearch_roles:
   shop:
-    cluster: [manage_own_api_key]     # for its programs that log in with a key
+    cluster: [manage_own_api_key]     # for its clients that authenticate with an API key
     indices: [{names: [orders-*], privileges: [create_index, read, write]}]
 elasticsearch_users:
   shop: {secret: elasticsearch/shop, roles: shop, full_name: The shop}

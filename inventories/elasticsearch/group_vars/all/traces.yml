@@ -1,3 +1,3 @@
 ---
-# Few requests, and all of them count.
+# The lab has few requests, so sample every trace.
 collector_share: 100

@@ -1,8 +1,8 @@
 ---
-# How the controller gets in: a person's account from below, or the one that the machine was installed with.
+# The controller's SSH user: one of the accounts below, or the account created when the host was installed.
 ansible_user: deploy
 
-# People who administer the hosts.
+# The administrators of the hosts.
 base_users:
   anna:
     keys: [ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIO9meizarpxCciGvdfHl2iAPtrQpV8Iq9aM/quoJl0+t anna@north.example.org]

@@ -1,4 +1,4 @@
 ---
-# Where Kong keeps what it serves.
+# The database in which Kong stores its configuration.
 postgresql_databases: {kong: {}}
 postgresql_roles: {kong_app: {secret: kong_database/password, member_of: [kong], settings: {role: kong}}}

@@ -1,5 +1,5 @@
 ---
-# What programs log in with at Kong.
+# The API keys of Kong's consumers.
 site_secrets:
   kong:
     office: {rotation: dual}

@@ -1,5 +1,5 @@
 ---
-# Secrets of the site's own applications, beside those that the catalogue declares.
+# Secrets of the site's own applications, in addition to those that the catalog declares.
 site_secrets:
   postgresql:
     app_rw: {rotation: alternate}

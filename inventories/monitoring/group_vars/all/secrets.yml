@@ -1,4 +1,4 @@
 ---
-# What the Alertmanagers show to the receiver of the tests.
+# The token that Alertmanager sends to the test receiver.
 site_secrets:
   alertmanager: {pager: {}}
