@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The cluster, as this scenario's tests use it."""
+"""The etcd cluster fixture for this scenario's tests."""
 
 from __future__ import annotations
 
@@ -25,43 +25,43 @@ class Etcd:
     lab: RunningLab
 
     def ctl(self, command: str, host: str = "data-a1", *, login: bool = True) -> str:
-        """What etcdctl prints on a member, as its administrator; without login the command says who asks."""
+        """Run etcdctl on a member as the administrator. Without `login`, the command must supply the user."""
         unset = "" if login else "unset ETCDCTL_USER; "
         return self.lab.run(host, f"set -a; . /etc/holdfast/etcd/etcdctl.env; {unset}etcdctl {command}")
 
     def password(self) -> str:
-        """The administrator's, by the file that only root can read."""
+        """Return the administrator's password from the root-only environment file."""
         return self.lab.run("data-a1", ". /etc/holdfast/etcd/etcdctl.env; echo ${ETCDCTL_USER#root:}").strip()
 
     def leader(self) -> str:
-        """The name of the member that leads."""
-        shown = json.loads(self.ctl("endpoint status -w json"))
-        named = {item["ID"]: item["name"] for item in json.loads(self.ctl("member list -w json"))["members"]}
-        return str(named[shown[0]["Status"]["leader"]])
+        """Return the name of the leader."""
+        statuses = json.loads(self.ctl("endpoint status -w json"))
+        names = {item["ID"]: item["name"] for item in json.loads(self.ctl("member list -w json"))["members"]}
+        return str(names[statuses[0]["Status"]["leader"]])
 
     def copies(self, host: str = "") -> dict[str, Any]:
-        """The outcome of the last round that a member made, by default the leader."""
+        """Return the result of the last backup run on a member, by default the leader."""
         return dict(json.loads(self.lab.run(host or self.leader(), "cat /var/lib/holdfast/backup/etcd/last.json")))
 
     def record(self, operation: str) -> dict[str, Any]:
-        """The last record of an operation."""
+        """Return the last audit log record of an operation."""
         lines = (self.lab.lab.home / "evidence.jsonl").read_text(encoding="utf-8").splitlines()
         return next(record for record in map(json.loads, reversed(lines)) if record["operation"] == operation)
 
     def argv(self, name: str, *options: str, inventory: Path | None = None) -> list[str]:
-        """How one of the site's playbooks is called, for etcd alone."""
+        """Return the command line that runs one of the site's playbooks for etcd only."""
         program, playbook = PROGRAMS / "ansible-playbook", ROOT / "playbooks" / f"{name}.yml"
         return [str(program), "-i", str(inventory or self.lab.inventory), str(playbook), "--tags", "etcd", *options]
 
     def play(self, name: str, *options: str, inventory: Path | None = None) -> subprocess.CompletedProcess[str]:
-        """Run one of the site's playbooks, for etcd alone."""
+        """Run one of the site's playbooks for etcd only."""
         return subprocess.run(
             self.argv(name, *options, inventory=inventory), cwd=ROOT, env=self.lab.environment(),
             stdin=subprocess.DEVNULL, capture_output=True, text=True, check=False, timeout=900,
         )  # fmt: skip
 
     def killed(self, name: str, task: str, *options: str) -> None:
-        """Run a playbook and kill the controller, with all that it started, a second after task began."""
+        """Run a playbook, and kill the controller and its child processes one second after `task` starts."""
         self.lab.killed(ROOT / "playbooks" / f"{name}.yml", "--tags", "etcd", *options, when=task, after=1)
 
 

@@ -3,7 +3,7 @@
   hosts: all
   gather_facts: false
   tasks:
-    - name: Create the secrets that are missing
+    - name: Create the missing secrets
       holdfast.platform.secrets:
         extra: "{{ site_secrets | default({}) }}"
       run_once: true

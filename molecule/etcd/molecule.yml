@@ -1,6 +1,6 @@
 ---
-# etcd across three zones: copies and coming back from them, a full database, a host that is lost and replaced.
+# etcd across three zones: backup and restore, a full database, and the replacement of a lost host.
 scenario:
   name: etcd
-  # Check mode and second runs are covered by the scenarios `smoke`, `full` and `site`.
+  # Check mode and idempotence are covered by the scenarios `smoke`, `full` and `site`.
   test_sequence: [create, prepare, converge, verify, side_effect, destroy]

@@ -4,10 +4,10 @@
   gather_facts: false
   become: true
   tasks:
-    - name: Verify
+    - name: Verify etcd
       ansible.builtin.import_role:
         name: holdfast.platform.etcd
         tasks_from: verify.yml
 
-- name: Look from outside
+- name: Run the external checks
   ansible.builtin.import_playbook: ../shared/testinfra.yml

@@ -6,29 +6,29 @@ from __future__ import annotations
 
 
 class ModuleDocFragment:
-    """Options of every module that talks to etcd."""
+    """Options of every module that connects to etcd."""
 
     DOCUMENTATION = r"""
 options:
   endpoints:
-    description: Base URLs of the members, such as V(https://10.77.1.11:2379). The first that answers is taken.
+    description: Base URLs of the members, such as V(https://10.77.1.11:2379). The first one that responds is used.
     type: list
     elements: str
     required: true
   ca:
-    description: File of the authorities that the members' certificates are checked against.
+    description: Path to the CA certificates used to verify the members' certificates.
     type: path
     required: true
   certificate:
-    description: File of the client certificate.
+    description: Path to the client certificate.
     type: path
     required: true
   key:
-    description: File of the client certificate's key.
+    description: Path to the private key of the client certificate.
     type: path
     required: true
   user:
-    description: Name of the user who asks. Not needed as long as authentication is off.
+    description: User to authenticate as. Not needed while authentication is disabled.
     type: str
     default: root
   password:

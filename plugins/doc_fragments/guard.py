@@ -12,14 +12,14 @@ class ModuleDocFragment:
 options:
   guard:
     description:
-      - The cluster that this member belongs to. Before the member stops, its turn is taken and the cluster is asked
-        whether it can spare it.
+      - The cluster that this member belongs to. Before stopping the member, the module acquires the cluster lock and
+        checks that the cluster tolerates losing it.
     type: dict
     suboptions:
       kind:
         description:
-          - The service that is asked, such as V(etcd). V(redis_shards) is a Redis Cluster. V(replicas) are members
-            of any service that are alike; see P(holdfast.platform.guard#lookup).
+          - The type of service to check, such as V(etcd). V(redis_shards) is a Redis Cluster. V(replicas) is any
+            service with identical members; see P(holdfast.platform.guard#lookup).
         type: str
         required: true
       name:
@@ -28,85 +28,85 @@ options:
         required: true
       members:
         description:
-          - Names of all members, and the base URL of each one's interface (of etcd's clients, of Patroni, of RabbitMQ's
-            management). For Redis
-            C(host:port) of its server. For V(replicas) what each answers with status 200 while it serves.
+          - The base URL of each member's API (the etcd client API, Patroni or RabbitMQ management), by member name.
+            For Redis, the C(host:port) of the server. For V(replicas), a URL that returns status 200 while the member
+            is ready.
         type: dict
         required: true
       access:
-        description: How the members are asked.
+        description: Credentials for querying the members.
         type: dict
         required: true
         suboptions: &login
           ca:
-            description: File of the authorities that certificates are checked against.
+            description: Path to the CA certificates used to verify server certificates.
             type: path
             required: true
           certificate:
-            description: File of the client certificate.
+            description: Path to the client certificate.
             type: path
             required: true
           key:
-            description: File of the client certificate's key.
+            description: Path to the private key of the client certificate.
             type: path
             required: true
           user:
-            description: User who asks. Empty where the certificate is enough, as for the etcd of Kubernetes.
+            description: User to authenticate as. Empty if the certificate is enough, as for the etcd of Kubernetes.
             type: str
             default: ""
           password:
-            description: The user's password; for Consul a management token.
+            description: The user's password. For Consul, a management token.
             type: str
             default: ""
       lock:
         description:
-          - Where in etcd the cluster's lock lies, with a lease that ends with the process that holds it.
-          - Without it the play has to give one member after the other its turn.
+          - The location of the cluster lock in etcd. Its lease ends with the process that holds it.
+          - Without a lock, the play must process one member at a time.
         type: dict
         suboptions:
           <<: *login
           endpoints:
-            description: Base URLs of the members of etcd.
+            description: Base URLs of the etcd members.
             type: list
             elements: str
             required: true
           prefix:
-            description: Prefix of the lock's keys, with a slash at its end. The user has to be allowed to write there.
+            description: Prefix of the lock's keys, with a trailing slash. The user needs write permission on it.
             type: str
             required: true
       controller:
         description:
-          - Which run this is (P(holdfast.platform.controller#lookup)). Hosts of one run wait for each other; the lock
-            of another run is waited for as long as a dead one can hold it, and then refused.
+          - Identifies this run (P(holdfast.platform.controller#lookup)). Hosts of the same run wait for each other. If
+            another run holds the lock, the module waits as long as a dead run could hold it, and then fails.
         type: str
         default: ""
       lag:
-        description: Bytes of WAL by which a standby may lag behind the leader; of the replication stream, for Redis.
+        description: Maximum lag of a standby behind the leader, in bytes of WAL or of the Redis replication stream.
         type: int
         default: 16777216
       sentinels:
-        description: For Redis, C(host:port) of all Sentinels by the members' names.
+        description: For Redis, the C(host:port) of each Sentinel, by member name.
         type: dict
         default: {}
       cluster:
-        description: For Redis, the name by which its Sentinels know the cluster.
+        description: For Redis, the name under which the Sentinels monitor the cluster.
         type: str
         default: ""
       zones:
-        description: For shards of Redis, the members' zones by their names.
+        description: For Redis Cluster, the zone of each member, by member name.
         type: dict
         default: {}
       servers:
         description:
-          - For Kubernetes, the base URL of each control plane's API server by the members' names. No one
-            stops while another one does not serve.
-          - For RabbitMQ, what it calls the members, by the same names.
+          - For Kubernetes, the base URL of each control plane's API server, by member name. No member is stopped while
+            another API server is not ready.
+          - For RabbitMQ, the node name of each member, by member name.
         type: dict
         default: {}
       program:
         description:
-          - For V(replicas), a command of the service itself on this member. It prints a line for each reason why the
-            member may not stop now. After a start it is asked again, until it has nothing to say.
+          - For V(replicas), a check command that the service provides on this member. It prints one line per reason
+            why the member cannot be stopped now. After a start, it is repeated until it prints nothing.
         type: list
         elements: str
         default: []

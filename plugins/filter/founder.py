@@ -1,35 +1,35 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Which control plane founds a cluster."""
+"""Select the control plane that bootstraps a cluster."""
 
 from __future__ import annotations
 
 DOCUMENTATION = r"""
 name: founder
-short_description: Which host founds a Kubernetes cluster
+short_description: Select the host that bootstraps a Kubernetes cluster
 version_added: 0.1.0
 author: [Holdfast founders (@holdfast)]
 description:
-  - The host that began to found one, and was cut off. Otherwise the first by name, when none of them has a cluster or
-    sees one.
+  - Returns the host whose bootstrap was interrupted. Otherwise returns the first host by name, if no host belongs to a
+    cluster or can reach one.
 options:
   _input:
     description:
-      - How the hosts of a run stand, by name. What M(holdfast.platform.kubernetes_member) returned of each.
+      - The membership state of each host in the run, by name, as returned by M(holdfast.platform.kubernetes_member).
     type: dict
     required: true
 """
 
 EXAMPLES = r"""
-- name: Show who founds the cluster
+- name: Show the host that bootstraps the cluster
   ansible.builtin.debug:
     msg: "{{ {'control-a1': 'unformed', 'control-b1': 'unformed'} | holdfast.platform.founder }}"  # control-a1
 """
 
 RETURN = r"""
 _value:
-  description: The host's name, empty when nobody founds one.
+  description: The host name, or an empty string if no host should bootstrap a cluster.
   type: str
 """
 
@@ -37,17 +37,17 @@ from collections.abc import Callable, Mapping
 from typing import Any
 
 
-def founder(standings: Mapping[str, str]) -> str:
-    """The host that founds a cluster, or an empty text."""
-    begun = sorted(host for host, standing in standings.items() if standing == "founding")
-    if begun:
-        return begun[0]
-    return min(standings, default="") if set(standings.values()) == {"unformed"} else ""
+def founder(states: Mapping[str, str]) -> str:
+    """Return the host that bootstraps the cluster, or an empty string."""
+    interrupted = sorted(host for host, state in states.items() if state == "founding")
+    if interrupted:
+        return interrupted[0]
+    return min(states, default="") if set(states.values()) == {"unformed"} else ""
 
 
 class FilterModule:
-    """Ansible's way to find the filter."""
+    """The filter plugin."""
 
     def filters(self) -> dict[str, Callable[..., Any]]:
-        """Name the filter."""
+        """Return the filters by name."""
         return {"founder": founder}

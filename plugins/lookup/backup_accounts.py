@@ -7,15 +7,15 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 name: backup_accounts
-short_description: The accounts that services need at a backup store
+short_description: List the accounts that services need on a backup store
 version_added: 0.1.0
 author: [Holdfast founders (@holdfast)]
 description:
-  - Asks the catalogue which services of this inventory make backups, and gives an account for each.
-  - The public keys come from the service's secret C(backup_ssh), all versions that are in use or come into use.
+  - Returns one account for each service in the inventory that takes backups according to the service catalog.
+  - The public keys come from the service's C(backup_ssh) secret, and include all current and upcoming versions.
 options:
   _terms:
-    description: None is taken.
+    description: This lookup takes no terms.
     type: list
     elements: str
 """
@@ -29,8 +29,8 @@ EXAMPLES = r"""
 RETURN = r"""
 _raw:
   description:
-    - One item, which is the list of accounts, each with C(service), C(user) and C(keys). With C(query), take its
-      first item.
+    - A single item, the list of accounts, each with C(service), C(user) and C(keys). With C(query), use the first
+      item.
   type: list
   elements: list
   sample: [[{service: etcd, user: backup-etcd, keys: [ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAA]}]]
@@ -59,7 +59,7 @@ class LookupModule(LookupBase):
         self.set_options(var_options=variables, direct=kwargs)
         variables = variables or {}
         if terms:
-            raise AnsibleError("give no terms: the accounts are those of the whole site")
+            raise AnsibleError("this lookup takes no terms: it returns the accounts of the entire site")
         check = self._templar.template(variables.get("ansible_check_mode", False))
         try:
             catalogue = services_catalogue.load(check=False)

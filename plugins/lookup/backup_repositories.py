@@ -7,17 +7,17 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 name: backup_repositories
-short_description: Where a service keeps its backups
+short_description: List the backup repositories of a service
 version_added: 0.1.0
 author: [Holdfast founders (@holdfast)]
 description:
-  - Gives every host of the group C(backup_store) with what a client needs to reach it over SFTP. Without such hosts the
-    list is empty.
-  - The private key is the service's secret C(backup_ssh), the passphrase of the repositories its secret C(backup).
-  - Reads the inventory and the secret store alone, never facts.
+  - Returns the SFTP connection details of every host in the C(backup_store) group. The list is empty if the group has
+    no hosts.
+  - The private key is the service's C(backup_ssh) secret, and the repository passphrase is its C(backup) secret.
+  - Reads only the inventory and the secrets backend, never facts.
 options:
   _terms:
-    description: The service whose copies these are.
+    description: The service whose repositories are returned.
     type: list
     elements: str
     required: true
@@ -32,9 +32,9 @@ EXAMPLES = r"""
 RETURN = r"""
 _raw:
   description:
-    - One item, which is the list of repositories, sorted by name. With C(query), take its first item.
-    - A repository has C(name), C(address), C(zone), C(port), C(user), C(path), C(known_hosts), the lines by which
-      ssh knows the store's key, and C(every), the seconds between two copies that the service's descriptor declares.
+    - A single item, the list of repositories sorted by name. With C(query), use the first item.
+    - A repository has C(name), C(address), C(zone), C(port), C(user), C(path), C(known_hosts) (lines with the backup
+      store's SSH host key) and C(every) (the backup interval in seconds, from the service's descriptor).
   type: list
   elements: list
   sample:
@@ -65,14 +65,14 @@ class LookupModule(LookupBase):
         self.set_options(var_options=variables, direct=kwargs)
         variables = variables or {}
         if len(terms) != 1:
-            raise AnsibleError(f"give one service, not {len(terms)} terms")
+            raise AnsibleError(f"expected one service, got {len(terms)} terms")
         service = str(terms[0])
         check = self._templar.template(variables.get("ansible_check_mode", False))
         try:
             catalogue = services_catalogue.load(check=False)
             backup = catalogue.service(service).backup
             if backup is None:
-                raise AnsibleError(f"{service} makes no backups: roles/{service}/meta/service.yml has no key 'backup'")
+                raise AnsibleError(f"{service} takes no backups: roles/{service}/meta/service.yml has no key 'backup'")
             inventory = Inventory(variables, self._templar)
             hosts = inventory.hosts(services_backup.STORE, catalogue)
             if not hosts:

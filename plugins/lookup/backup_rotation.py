@@ -1,29 +1,29 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Look up what is to do for keys between the backup stores and their clients."""
+"""Look up the pending rotation work for the SSH keys of the backup stores and their clients."""
 
 from __future__ import annotations
 
 DOCUMENTATION = r"""
 name: backup_rotation
-short_description: The SSH keys of backups whose rotation is at a phase, and how to try them
+short_description: List the backup SSH keys in a rotation phase, and the logins that test them
 version_added: 0.1.0
 author: [Holdfast founders (@holdfast)]
 description:
-  - The keys are the secrets C(backup_ssh) of services that make backups, and C(backup_store/host_key).
-  - Only what is at this phase, in the hands of this run.
+  - The keys are the C(backup_ssh) secrets of services that take backups, and C(backup_store/host_key).
+  - Returns only keys that are in the requested phase and that this run is rotating.
 options:
   _terms:
     description:
-      - The phase, and the service that asks; C(backup_store) asks for all. Without it, the services of this host.
+      - The phase, and optionally the service. C(backup_store) means all services. Defaults to this host's services.
     type: list
     elements: str
     required: true
 """
 
 EXAMPLES = r"""
-- name: Show what is rotated
+- name: Show the keys that are being rotated
   ansible.builtin.debug:
     msg: "{{ lookup('holdfast.platform.backup_rotation', 'added', 'backup_store').secrets }}"
 """
@@ -31,8 +31,8 @@ EXAMPLES = r"""
 RETURN = r"""
 _raw:
   description:
-    - One item, a mapping. C(secrets) are the paths of the keys, C(accepted) and C(refused) the logins that
-      M(holdfast.platform.sftp_login) shall try from this host.
+    - A single item, a mapping. C(secrets) lists the secret paths of the keys. C(accepted) and C(refused) list the
+      logins for M(holdfast.platform.sftp_login) to test from this host.
   type: list
   elements: dict
 """
@@ -60,28 +60,28 @@ class LookupModule(LookupBase):
         self.set_options(var_options=variables, direct=kwargs)
         variables = variables or {}
         if len(terms) not in (1, 2) or terms[0] not in rotation.PHASES:
-            raise AnsibleError(f"give one of the phases {', '.join(rotation.PHASES)}, and perhaps a service")
-        phase, asking = str(terms[0]), str(terms[1]) if len(terms) == 2 else None
+            raise AnsibleError(f"expected one of the phases {', '.join(rotation.PHASES)}, and optionally a service")
+        phase, requester = str(terms[0]), str(terms[1]) if len(terms) == 2 else None
         try:
             catalogue = services_catalogue.load(check=False)
             inventory = Inventory(variables, self._templar)
             store = open_store(variables, self._templar, self._loader)
-            if asking in (None, backup.STORE):
-                groups = inventory.groups_of_host() if asking is None else inventory.groups_with_hosts()
+            if requester in (None, backup.STORE):
+                groups = inventory.groups_of_host() if requester is None else inventory.groups_with_hosts()
                 services = [service.name for service in catalogue.backed_up(groups)]
             else:
-                services = [str(asking)]
+                services = [str(requester)]
             hosts = inventory.hosts(backup.STORE, catalogue) if services else []
             secrets = backup.rotating(services, store, phase, controller.name()) if hosts else []
-            found: dict[str, Any] = {"secrets": secrets, "accepted": [], "refused": []}
-            if not secrets or asking == backup.STORE:
-                return [found]
+            result: dict[str, Any] = {"secrets": secrets, "accepted": [], "refused": []}
+            if not secrets or requester == backup.STORE:
+                return [result]
             port = catalogue.port(backup.STORE, "sftp", inventory.overrides())
             server = store.read(backup.STORE)["host_key"]
             for service in services:
                 keys = backup.Keys(service, store.read(service)[backup.KEY], server, secrets)
                 for state, logins in backup.trials(keys, phase, hosts, port).items():
-                    found[state] += logins
+                    result[state] += logins
         except (InvalidError, SecretsError) as error:
             raise AnsibleError(str(error)) from error
-        return [found]
+        return [result]

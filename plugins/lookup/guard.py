@@ -1,20 +1,20 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Look up the guard of a service whose members are alike."""
+"""Look up the guard for a service with identical members."""
 
 from __future__ import annotations
 
 DOCUMENTATION = r"""
 name: guard
-short_description: The guard of a service whose members are alike
+short_description: Build the guard for a service with identical members
 version_added: 0.2.0
 author: [Holdfast founders (@holdfast)]
 description:
-  - Gives the option O(holdfast.platform.member#module:guard) for a service with several members, none of which leads.
-    One of them stops at a time, and only while all others answer.
-  - It follows from the service's descriptor, which needs C(probe) (what each member answers with status 200), a
-    certificate that clients may show, and C(uses) with C(etcd), where the lock lies.
+  - Returns the O(holdfast.platform.member#module:guard) option for a service with several members and no leader.
+    Members stop one at a time, and only while all others respond.
+  - The guard is derived from the service's descriptor, which needs C(probe) (an endpoint that returns status 200 on
+    each member), a client certificate, and C(uses) with C(etcd), which stores the lock.
 options:
   _terms:
     description: The service.
@@ -23,21 +23,21 @@ options:
     required: true
   program:
     description:
-      - A command that the service brings to judge more than whether the others answer, such as whether their data are
-        in sync. See the option C(program) of O(holdfast.platform.member#module:guard).
+      - A command that the service provides for checks beyond reachability, such as whether the members' data is in
+        sync. See the C(program) suboption of O(holdfast.platform.member#module:guard).
     type: list
     elements: str
     default: []
   lock:
     description:
-      - Whether a lock in etcd keeps other members and other controllers out. Without one the play has to give one
-        member after the other its turn.
+      - Whether to use a lock in etcd to exclude other members and controllers. Without a lock, the play must process
+        one member at a time.
     type: bool
     default: true
 """
 
 EXAMPLES = r"""
-- name: Run the shop
+- name: Start or restart the shop service
   holdfast.platform.member:
     service: shop
     units: [shop.service]
@@ -49,7 +49,7 @@ EXAMPLES = r"""
 
 RETURN = r"""
 _raw:
-  description: One item, which is the option.
+  description: A single item, the value of the option.
   type: list
   elements: dict
 """
@@ -77,7 +77,7 @@ class LookupModule(LookupBase):
         variables = variables or {}
         locked = self.get_option("lock")
         if len(terms) != 1:
-            raise AnsibleError(f"give one service, not {len(terms)} terms")
+            raise AnsibleError(f"expected one service, got {len(terms)} terms")
         try:
             services, inventory = catalogue.load(check=False), Inventory(variables, self._templar)
             service, overrides = services.service(str(terms[0])), inventory.overrides()
@@ -86,16 +86,22 @@ class LookupModule(LookupBase):
         except InvalidError as error:
             raise AnsibleError(str(error)) from error
         use = next((use for use in service.uses if use.of == "etcd" and use.prefixes), None)
-        shown = next((one.name for one in service.certificates if "client" in one.usage), None)
-        if service.probe is None or shown is None or (locked and not use):
+        client_certificate = next(
+            (certificate.name for certificate in service.certificates if "client" in certificate.usage), None
+        )
+        if service.probe is None or client_certificate is None or (locked and not use):
             raise AnsibleError(
                 f"guard: the descriptor of {service.name} needs `probe`, a certificate with the usage `client`, and "
-                "`uses` of etcd with a prefix, where the lock lies"
+                "`uses` of etcd with a prefix for the lock"
             )
         port = services.port(service.name, service.probe.port, overrides)
         urls = (f"{url}{service.probe.path}" for url in endpoints(members, port))
         pki = f"/etc/holdfast/pki/{service.name}"
-        access = {"ca": f"{pki}/ca.crt", "certificate": f"{pki}/{shown}.crt", "key": f"{pki}/{shown}.key"}
+        access = {
+            "ca": f"{pki}/ca.crt",
+            "certificate": f"{pki}/{client_certificate}.crt",
+            "key": f"{pki}/{client_certificate}.key",
+        }
         lock: dict[str, Any] = {}
         if locked and use:
             with reader(variables, self._templar, self._loader) as read:

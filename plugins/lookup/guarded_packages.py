@@ -7,27 +7,27 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 name: guarded_packages
-short_description: The packages that only a service's own upgrade may change
+short_description: List the packages that only a service upgrade may change
 version_added: 0.1.0
 author: [Holdfast founders (@holdfast)]
 description:
-  - Asks the catalogue for the packages of the services on the current host, so that automatic updates leave them out.
+  - Returns the packages of the current host's services from the service catalog, to exclude from automatic updates.
 options:
   _terms:
-    description: None is taken.
+    description: This lookup takes no terms.
     type: list
     elements: str
 """
 
 EXAMPLES = r"""
-- name: Show what automatic updates leave out
+- name: Show the packages excluded from automatic updates
   ansible.builtin.debug:
     msg: "{{ lookup('holdfast.platform.guarded_packages') }}"
 """
 
 RETURN = r"""
 _raw:
-  description: One item, which is the sorted list of regular expressions that match package names.
+  description: A single item, the sorted list of regular expressions that match package names.
   type: list
   elements: list
   sample: [[etcd-.*, patroni]]
@@ -44,5 +44,5 @@ class LookupModule(HostLookup):
     """`lookup('holdfast.platform.guarded_packages')`."""
 
     def found(self, services: Sequence[Service], catalogue: Catalogue, inventory: Inventory) -> list[str]:  # noqa: ARG002 - the interface
-        """Make the list of expressions."""
+        """Return the sorted package patterns."""
         return sorted({package for service in services for package in service.packages})

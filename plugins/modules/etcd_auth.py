@@ -7,32 +7,32 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: etcd_auth
-short_description: Reconcile the users of an etcd cluster and switch authentication on
+short_description: Reconcile the users of an etcd cluster and enable authentication
 version_added: 0.1.0
 author:
   - Holdfast founders (@holdfast)
 description:
-  - Brings the declared users, their passwords and the key prefixes that they may use to the cluster, in one call.
-  - A declared user has one role, which bears its name. Other roles are taken from it, and prefixes that are not
-    declared from the role.
-  - Users and roles that are not declared are left alone.
+  - Applies the declared users, their passwords and their key prefixes to the cluster in one call.
+  - A declared user has one role of the same name. Other roles are revoked from the user, and undeclared prefixes are
+    revoked from the role.
+  - Undeclared users and roles are left unchanged.
 extends_documentation_fragment:
   - holdfast.platform.etcd
 attributes:
   check_mode:
     support: full
-    description: Says what would be done; on a cluster that does not exist yet, everything.
+    description: Reports the steps that would run. If the cluster does not exist yet, reports all steps.
   diff_mode:
     support: none
-    description: RV(steps) says what changed.
+    description: RV(steps) lists the changes.
 options:
   password:
-    description: Password of O(user), an administrator; authentication is switched on with it.
+    description: Password of O(user), who must be an administrator. Authentication is enabled with this password.
     type: str
     required: true
   administrators:
     description:
-      - Users that may do everything; O(user) when none is given. V(root) has to be one of them.
+      - Users with full access. Defaults to O(user). Must include V(root).
     type: list
     elements: dict
     default: []
@@ -43,10 +43,10 @@ options:
         required: true
       password:
         description:
-          - Its password. Without one it may not log in; V(root) gets one that nobody knows, another is deleted.
+          - The user's password. Without one, V(root) gets a random, unknown password and any other user is deleted.
         type: str
       former:
-        description: A password that V(root) may still have when it may not log in any more.
+        description: An old password that V(root) may still have after its login was disabled.
         type: str
   users:
     description: Other users.
@@ -59,15 +59,15 @@ options:
         type: str
         required: true
       password:
-        description: Its password. Without one the user may not log in, and is deleted when there is one of its name.
+        description: The user's password. Without one, the user cannot log in, and is deleted if it exists.
         type: str
       prefixes:
-        description: Key prefixes that it may read and write.
+        description: Key prefixes that the user can read and write.
         type: list
         elements: str
         default: []
       forget:
-        description: Not used here. Patterns of keys that M(holdfast.platform.etcd_restore) leaves out.
+        description: Ignored by this module. Patterns of keys that M(holdfast.platform.etcd_restore) excludes.
         type: list
         elements: str
         default: []
@@ -88,7 +88,7 @@ EXAMPLES = r"""
 
 RETURN = r"""
 steps:
-  description: What was done, in the order in which it was done.
+  description: The steps performed, in order.
   type: list
   elements: str
   returned: always
@@ -130,12 +130,14 @@ def main() -> None:
         },
         supports_check_mode=True,
     )
-    given = module.params
-    administrators = given["administrators"] or [{"name": given["user"], "password": given["password"], "former": None}]
-    users = [rules.User(**one, role=rules.ROOT) for one in administrators]
-    users += [rules.User(user["name"], user["password"], tuple(user["prefixes"])) for user in given["users"]]
-    access = {name: given[name] for name in ("ca", "certificate", "key")}
-    client = Client(given["endpoints"], **access, user=given["user"], password=given["password"])
+    params = module.params
+    administrators = params["administrators"] or [
+        {"name": params["user"], "password": params["password"], "former": None}
+    ]
+    users = [rules.User(**administrator, role=rules.ROOT) for administrator in administrators]
+    users += [rules.User(user["name"], user["password"], tuple(user["prefixes"])) for user in params["users"]]
+    access = {name: params[name] for name in ("ca", "certificate", "key")}
+    client = Client(params["endpoints"], **access, user=params["user"], password=params["password"])
     try:
         try:
             actual = rules.read(client, access, users)

@@ -12,25 +12,25 @@ version_added: 0.1.0
 author:
   - Holdfast founders (@holdfast)
 description:
-  - Asks every member over the network and fails with all that is wrong. Changes nothing.
-  - Declared members that are missing, down, learners or behind; members that nobody declared; no leader; alarms;
-    a database that is nearly full; authentication that is off, unless O(user) is empty.
+  - Queries every member over the network and fails with a list of all problems. Changes nothing.
+  - Reports declared members that are missing, down, learners or lagging; undeclared members; a missing leader; alarms;
+    a nearly full database; and disabled authentication, unless O(user) is empty.
 extends_documentation_fragment:
   - holdfast.platform.etcd
 attributes:
   check_mode:
     support: full
-    description: It only reads.
+    description: The module is read-only.
   diff_mode:
     support: none
-    description: It only reads.
+    description: The module is read-only.
 options:
   members:
     description: Client URLs of the declared members by name.
     type: dict
     required: true
   quota:
-    description: Largest size of the database in bytes.
+    description: Maximum database size in bytes.
     type: int
     default: 2147483648
 """
@@ -48,12 +48,12 @@ EXAMPLES = r"""
 
 RETURN = r"""
 problems:
-  description: What is wrong, in words.
+  description: The problems found.
   type: list
   elements: str
   returned: always
 version:
-  description: Versions of the members that answered, by client URL.
+  description: Versions of the members that responded, by client URL.
   type: dict
   returned: always
 """
@@ -73,16 +73,16 @@ def main() -> None:
         },
         supports_check_mode=True,
     )
-    given = module.params
-    files = {name: given[name] for name in ("ca", "certificate", "key")}
+    params = module.params
+    files = {name: params[name] for name in ("ca", "certificate", "key")}
     clients = {
-        url: Client([url], **files, user=given["user"], password=given["password"], timeout=3)
-        for url in given["members"].values()
+        url: Client([url], **files, user=params["user"], password=params["password"], timeout=3)
+        for url in params["members"].values()
     }
-    stranger = Client(given["endpoints"], **files, timeout=3) if given["user"] else None
-    reading = rules.read(clients, stranger)
-    problems = rules.judge(given["members"], reading, quota=given["quota"])
-    versions = {url: answer.version for url, answer in reading.answers.items() if isinstance(answer, Status)}
+    anonymous = Client(params["endpoints"], **files, timeout=3) if params["user"] else None
+    reading = rules.read(clients, anonymous)
+    problems = rules.judge(params["members"], reading, quota=params["quota"])
+    versions = {url: response.version for url, response in reading.answers.items() if isinstance(response, Status)}
     if problems:
         module.fail_json(msg="etcd: " + "; ".join(problems), problems=problems, version=versions)
     module.exit_json(changed=False, problems=[], version=versions)

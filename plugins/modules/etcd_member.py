@@ -7,32 +7,32 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: etcd_member
-short_description: Let a host form an etcd cluster, or join the one that lives
+short_description: Bootstrap, join or leave an etcd cluster
 version_added: 0.1.0
 author:
   - Holdfast founders (@holdfast)
 description:
-  - With O(state=asked) it only tells where the host stands, from its own data directory and from what the live cluster
-    answers.
-  - With O(state=present) a host without data joins the live cluster as a learner, and gets its vote when it has caught
-    up; an entry that it left behind under its name or address is replaced. It is refused while another member does not
-    answer, because one more vote would raise the majority that the cluster needs.
-  - With O(state=formed) a host without data starts as a first member of a new cluster of O(members). Ask for that only
-    when no member of the cluster has data.
-  - With O(state=absent) the member O(name) leaves the cluster, dead or alive, after it has handed over when it leads.
-    It is refused unless a majority of the others answers. Ask for it on any host that can reach the others.
+  - With O(state=asked), only reports the host's membership state, based on its data directory and the live cluster.
+  - With O(state=present), a host without data joins the live cluster as a learner, and is promoted once it has caught
+    up. A stale member with the same name or address is replaced. The join is refused while another member is
+    unreachable, because an additional voter would raise the quorum.
+  - With O(state=formed), a host without data starts as an initial member of a new cluster of O(members). Use this only
+    if no member of the cluster has data.
+  - With O(state=absent), the member O(name) is removed, whether it is up or down. A leader first transfers its
+    leadership. The removal is refused unless a majority of the other members responds. Run it on any host that can
+    reach them.
 extends_documentation_fragment:
   - holdfast.platform.etcd
 attributes:
   check_mode:
     support: full
-    description: Says what would be done.
+    description: Reports whether the membership would change.
   diff_mode:
     support: none
     description: Membership has no diff.
 options:
   state:
-    description: What to do.
+    description: The operation to perform.
     type: str
     choices: [asked, present, formed, absent]
     default: asked
@@ -42,15 +42,15 @@ options:
     required: true
   peer_url:
     description:
-      - URL at which the other members reach this one. Needed for every O(state) but V(absent), where it finds a member
-        that was added and never came up.
+      - URL at which the other members reach this one. Required for every O(state) except V(absent), where it
+        identifies a member that was added but never started.
     type: str
   members:
     description: Peer URLs of all members by name, for a new cluster.
     type: dict
     default: {}
   token:
-    description: Name of the cluster; keeps the members of two clusters apart.
+    description: Name of the cluster, which keeps the members of different clusters apart.
     type: str
     default: etcd
   data_dir:
@@ -58,17 +58,17 @@ options:
     type: path
     default: /var/lib/etcd/holdfast
   unit:
-    description: The member's unit.
+    description: The member's systemd unit.
     type: str
     default: etcd.service
   timeout:
-    description: Seconds until a learner has to have caught up.
+    description: Seconds to wait for a learner to catch up.
     type: int
     default: 120
 """
 
 EXAMPLES = r"""
-- name: Ask the live cluster about this member
+- name: Query the membership state of this host
   holdfast.platform.etcd_member:
     name: data-a1
     peer_url: https://10.77.1.11:2380
@@ -83,22 +83,22 @@ EXAMPLES = r"""
 RETURN = r"""
 standing:
   description:
-    - Where the host stood before this call.
-    - V(member) has data; V(learner) too, and no vote yet; V(joinable) has none and a live cluster is there;
-      V(unformed) has none and nobody answers.
+    - The host's membership state before this call.
+    - V(member) has data. V(learner) has data but is not a voter yet. V(joinable) has no data, and a live cluster
+      exists. V(unformed) has no data, and no member responds.
   type: str
-  returned: always but with O(state=absent)
+  returned: unless O(state=absent)
 asked:
-  description: Whether the other members could be asked. Check mode can't do so on a host without certificates.
+  description: Whether the other members could be queried. False in check mode on a host without certificates.
   type: bool
-  returned: always but with O(state=absent)
+  returned: unless O(state=absent)
 members:
-  description: Names of the members that the live cluster knows.
+  description: Names of the members of the live cluster.
   type: list
   elements: str
   returned: always
 leader:
-  description: Who leads in the place of the member that left; empty when that one did not lead.
+  description: The new leader, or an empty string if the removed member was not the leader.
   type: str
   returned: with O(state=absent)
 """
@@ -113,16 +113,16 @@ from ansible_collections.holdfast.platform.plugins.module_utils._etcd.client imp
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
 
 
-def join(module: AnsibleModule, client: Client, wish: rules.Wish, live: list[Member]) -> None:
-    """Enter the live cluster and start."""
-    silent = [key for key, answer in client.statuses(live).items() if not isinstance(answer, Status)]
-    rules.check_join(wish, live, silent)
-    left_behind = rules.stale(wish, live, silent)
-    if left_behind:
-        client.remove(left_behind.id)
-    members = live if rules.entered(wish, live) else client.add(wish.peer_url)
+def join(module: AnsibleModule, client: Client, identity: rules.Wish, live: list[Member]) -> None:
+    """Add this host to the live cluster and start its member."""
+    unreachable = [key for key, response in client.statuses(live).items() if not isinstance(response, Status)]
+    rules.check_join(identity, live, unreachable)
+    stale_member = rules.stale(identity, live, unreachable)
+    if stale_member:
+        client.remove(stale_member.id)
+    members = live if rules.entered(identity, live) else client.add(identity.peer_url)
     cluster = rules.initial_cluster(
-        wish, [member for member in members if not left_behind or member.id != left_behind.id]
+        identity, [member for member in members if not stale_member or member.id != stale_member.id]
     )
     start(module, "existing", cluster)
 
@@ -134,39 +134,39 @@ def start(module: AnsibleModule, state: str, cluster: str) -> None:
 
 
 def enter(module: AnsibleModule, client: Client) -> dict[str, Any]:
-    """Say where the host stands, and do what is asked for."""
-    given = module.params
-    wish = rules.Wish(given["name"], given["peer_url"])
+    """Determine the host's membership state, and bootstrap or join if requested."""
+    params = module.params
+    identity = rules.Wish(params["name"], params["peer_url"])
     live = rules.living(client)
-    data = Path(given["data_dir"])
-    asked = not module.check_mode or Path(given["ca"]).exists()
-    has = {"has_data": (data / "member").exists(), "forming": (data / rules.FIRST_START).exists()}
-    standing = rules.standing(wish, **has, live=live)
-    # A majority of this run's hosts may have formed the cluster already, with this one among its members.
-    acts = {
-        "present": (rules.JOINABLE, rules.LEARNER) if asked else (rules.UNFORMED,),
+    data = Path(params["data_dir"])
+    queried = not module.check_mode or Path(params["ca"]).exists()
+    data_state = {"has_data": (data / "member").exists(), "forming": (data / rules.FIRST_START).exists()}
+    membership = rules.standing(identity, **data_state, live=live)
+    # A majority of this run's hosts may already have bootstrapped the cluster, with this host as a member.
+    actionable_by_state = {
+        "present": (rules.JOINABLE, rules.LEARNER) if queried else (rules.UNFORMED,),
         "formed": (rules.UNFORMED, rules.JOINABLE),
     }
-    act = acts.get(given["state"], ())
-    if given["state"] == "formed" and standing == rules.JOINABLE:
-        rules.check_formed(wish, live or ())
-    if standing in act and not module.check_mode:
-        if given["state"] == "formed":
-            start(module, "new", ",".join(f"{name}={url}" for name, url in sorted(given["members"].items())))
-        elif standing == rules.JOINABLE:
-            join(module, client, wish, live or [])
-        if given["state"] != "formed":
-            rules.promote(client, wish, given["timeout"])
+    actionable = actionable_by_state.get(params["state"], ())
+    if params["state"] == "formed" and membership == rules.JOINABLE:
+        rules.check_formed(identity, live or ())
+    if membership in actionable and not module.check_mode:
+        if params["state"] == "formed":
+            start(module, "new", ",".join(f"{name}={url}" for name, url in sorted(params["members"].items())))
+        elif membership == rules.JOINABLE:
+            join(module, client, identity, live or [])
+        if params["state"] != "formed":
+            rules.promote(client, identity, params["timeout"])
     return {
-        "changed": standing in act,
-        "standing": standing,
-        "asked": asked,
+        "changed": membership in actionable,
+        "standing": membership,
+        "asked": queried,
         "members": [member.name for member in live or ()],
     }
 
 
 def leave(module: AnsibleModule, client: Client) -> dict[str, Any]:
-    """Take the member out of the cluster."""
+    """Remove the member from the cluster."""
     changed, leader = rules.leave(client, module.params["name"], module.params["peer_url"], act=not module.check_mode)
     return {"changed": changed, "leader": leader, "members": [member.name for member in client.members()]}
 
@@ -187,11 +187,11 @@ def main() -> None:
         required_if=[("state", state, ["peer_url"]) for state in ("asked", "present", "formed")],
         supports_check_mode=True,
     )
-    given = module.params
-    access = {name: given[name] for name in ("ca", "certificate", "key", "user", "password")}
-    client = Client(given["endpoints"], **access)
+    params = module.params
+    access = {name: params[name] for name in ("ca", "certificate", "key", "user", "password")}
+    client = Client(params["endpoints"], **access)
     try:
-        module.exit_json(**(leave if given["state"] == "absent" else enter)(module, client))
+        module.exit_json(**(leave if params["state"] == "absent" else enter)(module, client))
     except Failed as error:
         module.fail_json(msg=str(error))
 

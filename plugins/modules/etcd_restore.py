@@ -7,42 +7,42 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: etcd_restore
-short_description: Bring one member of an etcd cluster back from a copy
+short_description: Restore one member of an etcd cluster from a backup
 version_added: 0.1.0
 author:
   - Holdfast founders (@holdfast)
 description:
-  - The steps of the verb C(restore), each on all members before the next one begins.
-  - V(prepared) fetches the copy, checks it, and makes the member's new data beside the old ones. The running
-    cluster is not touched.
-  - V(swapped) stops the member, keeps the old data aside, and starts it with the new ones, for clients of its own host
-    alone, and does not wait.
-  - V(settled), on one member, waits for the new cluster and puts right what the copy says of its own time. Every lease
-    ends, keys that match O(forget) go, and the administrator gets today's password.
-  - V(opened) starts the member once more, for all clients, and waits until it serves.
-  - The new cluster has a new token, and its revisions go on 1,000,000,000 above those of the copy, so that no client
-    sees an older revision than it has seen before.
+  - Performs the steps of the C(restore) operation. Each step must finish on all members before the next one starts.
+  - V(prepared) downloads and verifies the backup, and creates the restored data next to the current data. The running
+    cluster is not affected.
+  - V(swapped) stops the member, moves the previous data aside, and starts the member with the restored data for local
+    clients only. It does not wait for the start.
+  - V(settled) runs on one member. It waits for the new cluster and clears the backup's stale state. All leases are
+    revoked, keys that match O(forget) are deleted, and the administrator gets the current password.
+  - V(opened) restarts the member for all clients, and waits until it is ready.
+  - The new cluster has a new token, and its revision is 1,000,000,000 higher than that of the backup, so that no client
+    sees the revision decrease.
 extends_documentation_fragment:
   - holdfast.platform.etcd
 attributes:
   check_mode:
     support: full
-    description: Fetches and checks the copy, and touches no member.
+    description: Downloads and verifies the backup without changing any member.
   diff_mode:
     support: none
-    description: Data have no diff.
+    description: Restored data has no diff.
 options:
   state:
-    description: The step.
+    description: The step to perform.
     type: str
     choices: [prepared, swapped, settled, opened]
     required: true
   settings:
-    description: File with the backup settings of the service.
+    description: Path to the service's backup settings.
     type: path
     default: /etc/holdfast/backup/etcd.json
   copy:
-    description: The chosen copy, as M(holdfast.platform.restic) returns it.
+    description: The selected backup, as returned by M(holdfast.platform.restic).
     type: dict
     required: true
   name:
@@ -54,11 +54,11 @@ options:
     type: dict
     required: true
   token:
-    description: Token of the new cluster. The old data are kept under the last part of it.
+    description: Token of the new cluster. Its last part is used to name the directory that keeps the previous data.
     type: str
     required: true
   forget:
-    description: Keys that the new cluster does not have, as shell patterns of whole keys.
+    description: Keys to delete from the restored cluster, as shell patterns that match the entire key.
     type: list
     elements: str
     default: []
@@ -67,7 +67,7 @@ options:
     type: path
     default: /var/lib/etcd/holdfast
   unit:
-    description: The member's unit.
+    description: The member's systemd unit.
     type: str
     default: etcd.service
   owner:
@@ -75,13 +75,13 @@ options:
     type: str
     default: etcd
   timeout:
-    description: Seconds until the new cluster has to serve.
+    description: Seconds to wait for the new cluster to become ready.
     type: int
     default: 120
 """
 
 EXAMPLES = r"""
-- name: Prepare the new data
+- name: Prepare the restored data
   holdfast.platform.etcd_restore:
     state: prepared
     copy: "{{ __etcd_copy.chosen }}"
@@ -97,19 +97,19 @@ EXAMPLES = r"""
 
 RETURN = r"""
 figures:
-  description: What the manifest says of the copy, such as C(revision), C(keys) and C(bytes).
+  description: Statistics from the backup's manifest, such as C(revision), C(keys) and C(bytes).
   type: dict
   returned: with O(state=prepared)
 aside:
-  description: Where the old data are kept.
+  description: Path to the previous data.
   type: str
   returned: with O(state=swapped)
 leases:
-  description: How many leases were ended.
+  description: Number of revoked leases.
   type: int
   returned: with O(state=settled)
 forgotten:
-  description: The keys that went.
+  description: The deleted keys.
   type: list
   elements: str
   returned: with O(state=settled)
@@ -130,18 +130,18 @@ from ansible_collections.holdfast.platform.plugins.module_utils._host.run import
 
 
 class Restore:
-    """The steps, with what they share."""
+    """The restore steps and their shared state."""
 
     def __init__(self, module: AnsibleModule) -> None:
-        given = module.params
-        self.given, self.dry = given, module.check_mode
-        self.plan = rules.Plan(given["name"], given["members"], given["token"], Path(given["data_dir"]))
-        self.settings = restic.load(given["settings"])
-        self.copy = restic.Copy.of(given["copy"])
+        params = module.params
+        self.given, self.dry = params, module.check_mode
+        self.plan = rules.Plan(params["name"], params["members"], params["token"], Path(params["data_dir"]))
+        self.settings = restic.load(params["settings"])
+        self.copy = restic.Copy.of(params["copy"])
         self.place = self.settings.home / "restore" / self.copy.id
 
     def client(self, user: str | None = None, password: str | None = None) -> Client:
-        """A client of the endpoints; without login one that says who it is by its certificate alone."""
+        """Create a client for the endpoints. Without a user, it authenticates with its certificate only."""
         files = {name: self.given[name] for name in ("ca", "certificate", "key")}
         return Client(self.given["endpoints"], **files, user=user, password=password)
 
@@ -161,9 +161,9 @@ class Restore:
         if self.dry:
             return {"leases": 0, "forgotten": []}
         rules.wait(self.client(), self.given["timeout"])
-        today = {"user": self.given["user"], "password": self.given["password"]}
-        client = rules.enter([self.client(**rules.access(self.place / LOGIN)), self.client(**today)])
-        return rules.settle(client, **today, forget=self.given["forget"])
+        current = {"user": self.given["user"], "password": self.given["password"]}
+        client = rules.enter([self.client(**rules.access(self.place / LOGIN)), self.client(**current)])
+        return rules.settle(client, **current, forget=self.given["forget"])
 
     def opened(self) -> dict[str, Any]:
         if not self.dry:

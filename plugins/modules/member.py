@@ -7,68 +7,68 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: member
-short_description: Start, restart, reload or stop one member of a service, and wait until it serves
+short_description: Start, restart, reload or stop one member of a service, and wait until it is ready
 version_added: 0.1.0
 author:
   - Holdfast founders (@holdfast)
 description:
-  - The one way in which Holdfast starts, restarts, reloads and stops services.
-  - Enables and starts the units, carries out the effects that a bundle reported, and waits until the member is ready.
-    Patroni is also restarted when it still runs by a name that its host had before. Warns of a unit that nothing would
-    start after a reboot.
-  - An effect stands in the bundle's state on the host until it has been carried out here, so that a run that
-    dies in between loses none.
-  - Units that a restore holds down are not started, and the call fails; the restore itself says O(restoring=true).
-  - A member of a cluster is stopped or restarted under O(guard). It takes the cluster's lock, so that one member at a
-    time is stopped, whichever host or controller asks and whatever C(forks) is; asks whether the cluster can spare the
-    member, and does nothing when it can't; hands the lead over when the member leads; and waits until it is back in
-    sync. A member that does not work anyway may always be restarted.
+  - Holdfast starts, restarts, reloads and stops services only through this module.
+  - Enables and starts the units, applies the effects that a bundle reported, and waits until the member is ready.
+    Patroni is also restarted if it still runs under the host's previous name. Warns about units that would not start
+    after a reboot.
+  - An effect stays pending in the bundle's state on the host until this module has applied it, so an interrupted run
+    loses no effects.
+  - Fails without starting units that a restore keeps stopped. The restore itself sets O(restoring=true).
+  - A cluster member is stopped or restarted under O(guard). The module acquires the cluster lock, so only one member
+    stops at a time, regardless of the host, the controller and C(forks). It checks that the cluster tolerates losing
+    the member, and does nothing otherwise. It performs a switchover if the member is the leader, and waits until the
+    member is back in sync. A member that is already down can always be restarted.
 extends_documentation_fragment:
   - holdfast.platform.guard
 attributes:
   check_mode:
     support: full
-    description: Says which steps would be taken, and warns when the guard would refuse them as things are.
+    description: Reports the steps that would run, and warns if the guard would currently refuse them.
   diff_mode:
     support: none
     description: A restart has no diff.
 options:
   service:
-    description: The service's name in the catalogue.
+    description: The service's name in the service catalog.
     type: str
     required: true
   units:
-    description: Units that have to be enabled and running, in the order of their start.
+    description: Units that must be enabled and running, in start order.
     type: list
     elements: str
     required: true
   effects:
     description:
-      - What a bundle asks for, a unit and V(reload) or V(restart) each.
-      - The RV(holdfast.platform.bundle#module:effects) of the bundle.
+      - The actions that a bundle requests, as a mapping of units to V(reload) or V(restart).
+      - Pass the bundle's RV(holdfast.platform.bundle#module:effects).
     type: dict
     default: {}
   bundles:
-    description: Bundles whose pending effects are done with when the steps succeed.
+    description: Bundles whose pending effects are cleared when the steps succeed.
     type: list
     elements: str
     default: []
   ready:
-    description: How the member tells that it serves. Without it, running units are enough.
+    description: The member's readiness probe. Without one, the member is ready once its units are running.
     type: dict
     suboptions:
       url:
-        description: Address of a GET request.
+        description: URL for the GET request.
         type: str
         required: true
       ca:
-        description: File of the authorities that the answer's certificate is checked against.
+        description: Path to the CA certificates used to verify the server certificate.
         type: path
       certificate:
-        description: File of the client certificate.
+        description: Path to the client certificate.
         type: path
       key:
-        description: File of the client certificate's key.
+        description: Path to the private key of the client certificate.
         type: path
       statuses:
         description: HTTP statuses that mean ready.
@@ -76,7 +76,7 @@ options:
         elements: int
         default: [200]
       user:
-        description: Who logs in, where the question needs a login.
+        description: User to authenticate as, if the probe requires a login.
         type: str
       password:
         description: Password of this user.
@@ -84,22 +84,22 @@ options:
   state:
     description:
       - V(started) means enabled and running, with RV(steps) for O(effects).
-      - V(stopped) means stopped, in the reverse order, and disabled; a unit that ended badly counts as stopped.
+      - V(stopped) means stopped in reverse order, and disabled. A failed unit counts as stopped.
     type: str
     choices: [started, stopped]
     default: started
   restoring:
-    description: Whether the call is a step of a restore, which lets go of the units that it has held down.
+    description: Whether the call is a step of a restore, and releases the units that the restore kept stopped.
     type: bool
     default: false
   timeout:
-    description: Seconds until the member has to be ready, and after that until it has to be back in sync.
+    description: Seconds to wait for the member to become ready, and then again for it to be back in sync.
     type: int
     default: 120
 """
 
 EXAMPLES = r"""
-- name: Run the member
+- name: Start or restart the etcd member
   holdfast.platform.member:
     service: etcd
     units: [etcd.service]
@@ -121,21 +121,21 @@ EXAMPLES = r"""
 
 RETURN = r"""
 steps:
-  description: What was done (in check mode, what would be), as C(verb unit).
+  description: The steps performed (in check mode, the planned steps), each as C(action unit).
   type: list
   elements: str
   returned: always
 successor:
-  description: The member that took the lead over, because this one led. Empty when nobody had to.
+  description: The new leader if this member was the leader. Empty if there was no switchover.
   type: str
   returned: always
 reasons:
-  description: Why the cluster can't spare the member; in check mode, why it could not now.
+  description: Why the cluster cannot tolerate losing the member. In check mode, why it currently could not.
   type: list
   elements: str
   returned: when the guard refuses, and in check mode
 seconds:
-  description: How long the steps and the wait took.
+  description: Duration of the steps and the wait, in seconds.
   type: float
   returned: always
 """
@@ -160,61 +160,61 @@ from ansible_collections.holdfast.platform.plugins.module_utils._host.run import
 from ansible_collections.holdfast.platform.plugins.module_utils._host.wait import until
 
 
-def wait(given: Mapping[str, Any]) -> None:
-    """Wait until the member serves. Raises Failed with the units' last words when it takes too long."""
-    ready = member.Ready(**{**given["ready"], "statuses": tuple(given["ready"]["statuses"])})
-    reason = until(lambda: member.ask(ready), given["timeout"])
+def wait(params: Mapping[str, Any]) -> None:
+    """Wait until the member is ready. On timeout, raises Failed with the units' last log lines."""
+    ready = member.Ready(**{**params["ready"], "statuses": tuple(params["ready"]["statuses"])})
+    reason = until(lambda: member.ask(ready), params["timeout"])
     if reason:
-        words = "\n".join(last_words(unit) for unit in given["units"])
-        raise Failed(f"{given['service']} is not ready after {given['timeout']} s: {reason}\n{words}")
+        logs = "\n".join(last_words(unit) for unit in params["units"])
+        raise Failed(f"{params['service']} is not ready after {params['timeout']} s: {reason}\n{logs}")
 
 
-def act(given: Mapping[str, Any], steps: Sequence[member.Step]) -> None:
-    """Carry out the steps; a member that is to serve has to serve afterwards. Raises Failed."""
+def act(params: Mapping[str, Any], steps: Sequence[member.Step]) -> None:
+    """Apply the steps, and check that a started member is ready. Raises Failed."""
     for step in steps:
-        member.carry_out(step, given["timeout"])
-    if given["state"] == "stopped":
-        # Who was stopped on purpose has not failed, whatever a program said that ended in the middle of its start.
-        failed = [unit.name for unit in member.read_units(given["units"]) if unit.active == "failed"]
+        member.carry_out(step, params["timeout"])
+    if params["state"] == "stopped":
+        # A unit that was stopped on purpose has not failed, even if it exited with an error while it was starting.
+        failed = [unit.name for unit in member.read_units(params["units"]) if unit.active == "failed"]
         if failed:
             run(["systemctl", "reset-failed", "--", *failed])
         return
     if steps:
-        member.insist(member.read_units(given["units"]))
-    if given["ready"]:
-        wait(given)
+        member.insist(member.read_units(params["units"]))
+    if params["ready"]:
+        wait(params)
 
 
 def stopped(steps: Sequence[member.Step]) -> set[str]:
-    """Name the units that the steps stop."""
+    """Return the units that the steps stop."""
     return {step.unit for step in steps if step.verb in ("restart", "stop")}
 
 
-def guarded(given: Mapping[str, Any], steps: Sequence[member.Step]) -> str:
-    """Carry out the steps, under guard when one of them stops a unit. Returns the member that took the lead over."""
+def guarded(params: Mapping[str, Any], steps: Sequence[member.Step]) -> str:
+    """Apply the steps, under the guard if one of them stops a unit. Returns the new leader, if any."""
     stops = stopped(steps)
-    if given["guard"]:
-        refusals.count(given["service"], 0)
-    if not given["guard"]:
-        act(given, steps)
+    if params["guard"]:
+        refusals.count(params["service"], 0)
+    if not params["guard"]:
+        act(params, steps)
         return ""
-    adapter, lock = guard_options.adapter(given["guard"]), guard_options.lock(given["guard"])
+    adapter, lock = guard_options.adapter(params["guard"]), guard_options.lock(params["guard"])
     if not stops:
-        begins = any(step.verb == "start" and step.unit in adapter.units for step in steps)
-        with lock.starting() if begins else nullcontext():
-            act(given, steps)
+        starts = any(step.verb == "start" and step.unit in adapter.units for step in steps)
+        with lock.starting() if starts else nullcontext():
+            act(params, steps)
         return ""
-    # What is down is started before anybody is asked: the cluster may need it to spare the rest.
-    rest = [step for step in steps if step.verb not in ("enable", "start")]
-    for step in (step for step in steps if step not in rest):
-        member.carry_out(step, given["timeout"])
-    wish = guard.Stop(
-        given["guard"]["name"],
+    # Start stopped units before the guard check: the cluster may need them to tolerate stopping the others.
+    remaining = [step for step in steps if step.verb not in ("enable", "start")]
+    for step in (step for step in steps if step not in remaining):
+        member.carry_out(step, params["timeout"])
+    request = guard.Stop(
+        params["guard"]["name"],
         leader=bool(stops & adapter.units),
-        returns=given["state"] == "started",
-        timeout=given["timeout"],
+        returns=params["state"] == "started",
+        timeout=params["timeout"],
     )
-    return guard.stop(adapter, lock, wish, lambda: act(given, rest))
+    return guard.stop(adapter, lock, request, lambda: act(params, remaining))
 
 
 def main() -> None:
@@ -243,35 +243,35 @@ def main() -> None:
         },
         supports_check_mode=True,
     )
-    given = module.params
-    begin, successor = time.monotonic(), ""
+    params = module.params
+    start, successor = time.monotonic(), ""
     reasons: list[str] = []
     enabled: list[member.Step] = []
     try:
-        if given["restoring"] and not module.check_mode:
-            alone.release(given["units"])
-        elif given["state"] == "started" and not given["restoring"]:
-            alone.check_held(given["units"])
+        if params["restoring"] and not module.check_mode:
+            alone.release(params["units"])
+        elif params["state"] == "started" and not params["restoring"]:
+            alone.check_held(params["units"])
         if module.check_mode:
-            units = member.read_units(given["units"])
+            units = member.read_units(params["units"])
         else:
-            changed = any(effect != "none" for effect in given["effects"].values())
-            units, enabled = member.prepare(given["units"], enable=given["state"] == "started", changed=changed)
-        if given["state"] == "started":
-            steps = member.plan(units, {**given["effects"], **guard_options.overdue(given["guard"])})
+            changed = any(effect != "none" for effect in params["effects"].values())
+            units, enabled = member.prepare(params["units"], enable=params["state"] == "started", changed=changed)
+        if params["state"] == "started":
+            steps = member.plan(units, {**params["effects"], **guard_options.overdue(params["guard"])})
         else:
             steps = member.plan_stop(units)
         if module.check_mode:
-            reasons = guard_options.foresee(module, given["guard"]) if stopped(steps) else []
+            reasons = guard_options.foresee(module, params["guard"]) if stopped(steps) else []
         else:
-            successor = guarded(given, steps)
+            successor = guarded(params, steps)
             steps = [*enabled, *steps]
-            engine.carried_out(given["bundles"], given["effects"])
-        for unit in units if given["state"] == "started" else ():
+            engine.carried_out(params["bundles"], params["effects"])
+        for unit in units if params["state"] == "started" else ():
             if unit.forgotten:
-                module.warn(f"{unit.name} won't start after a reboot: give it [Install] WantedBy=multi-user.target")
+                module.warn(f"{unit.name} will not start after a reboot: add [Install] WantedBy=multi-user.target")
     except guard.Refused as refusal:
-        refusals.fail(module, given["service"], refusal)
+        refusals.fail(module, params["service"], refusal)
     except (Failed, engine.Refused) as error:
         module.fail_json(msg=str(error))
     module.exit_json(
@@ -279,7 +279,7 @@ def main() -> None:
         steps=[f"{step.verb} {step.unit}" for step in steps],
         successor=successor,
         reasons=reasons,
-        seconds=round(time.monotonic() - begin, 2),
+        seconds=round(time.monotonic() - start, 2),
     )
 
 

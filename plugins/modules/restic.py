@@ -7,72 +7,71 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: restic
-short_description: Make, judge and choose the copies of a service in its restic repositories
+short_description: Create, verify, select and restore a service's backups in its restic repositories
 version_added: 0.1.0
 author:
   - Holdfast founders (@holdfast)
 description:
-  - Works with the settings that a service's role has laid down on the member, the same ones that its timer uses.
-  - With O(state=made) one round is run now. In a service where one member makes the copy, the others do nothing.
-    A repository that fails keeps no other one from its copy; the call fails nevertheless, and names it.
-    Such a copy is kept for 14 days, beside those of the timer.
-  - With O(state=begun) one round is run when a repository has no copy yet, or only those of O(give_up). A repository
-    that fails is a warning, as long as another one takes the copy.
-  - With O(state=vacant) it fails when a repository has copies, or can't be asked. It is called before a cluster is
-    founded.
-  - With O(state=verified) it fails when a repository can't be read, or when its newest copy is older than one and a
-    half times what the service declares.
-  - With O(state=chosen) it says which copy O(copy) asks for.
-  - With O(state=fetched) that copy becomes O(directory), whole or not at all. What was there is kept beside it, as
+  - Uses the settings that the service's role installed on the member, which the backup timer also uses.
+  - With O(state=made), takes a backup now. If only one member of the service takes backups, the others do nothing.
+    A failing repository does not block the others, but the module then fails and names it.
+    These backups are kept for 14 days, in addition to the scheduled ones.
+  - With O(state=begun), takes a backup if a repository has none yet, or only those named in O(give_up). A failing
+    repository causes only a warning, as long as another one receives the backup.
+  - With O(state=vacant), fails if a repository has backups or cannot be read. Use it before bootstrapping a cluster.
+  - With O(state=verified), fails if a repository cannot be read, or if its latest backup is older than 1.5 times the
+    service's backup interval.
+  - With O(state=chosen), returns the backup that O(copy) selects.
+  - With O(state=fetched), replaces O(directory) with that backup, all or nothing. The previous contents are kept as
     C(<directory>.before-<time>).
 attributes:
   check_mode:
     support: full
-    description: Reads, makes no copy, and brings none back.
+    description: Only reads, and does not create or restore a backup.
   diff_mode:
     support: none
-    description: A copy has no diff.
+    description: A backup has no diff.
 options:
   settings:
-    description: File with the settings of the service.
+    description: Path to the service's backup settings.
     type: path
     required: true
   state:
-    description: What to do.
+    description: The operation to perform.
     type: str
     choices: [made, begun, vacant, verified, chosen, fetched]
     required: true
   give_up:
     description:
-      - With O(state=vacant) and O(state=begun), copies whose place a new cluster may take, by the names that a refusal
-        gave.
+      - With O(state=vacant) and O(state=begun), the backups that a new cluster may replace. Use the names from the
+        error message.
     type: list
     elements: str
     default: []
   copy:
     description:
-      - The id of a copy (8 hexadecimal digits or more), or a time such as V(2026-11-21T10:00:00Z), which means the
-        newest copy before it. Empty is the newest.
+      - A backup ID (8 or more hexadecimal digits), or a time such as V(2026-11-21T10:00:00Z), which selects the latest
+        backup before it. An empty string selects the latest backup.
     type: str
     default: ''
   directory:
-    description: What a copy is brought back to, with O(state=fetched). The directory above has to be root's.
+    description: The directory to restore with O(state=fetched). Its parent directory must be owned by root.
     type: path
   unit:
-    description: Who works in O(directory). It is stopped while the copy takes its place.
+    description: The systemd unit that uses O(directory). It is stopped while the directory is replaced.
     type: str
     default: ''
 """
 
 EXAMPLES = r"""
-- name: Choose the newest copy before ten o'clock
+- name: Select the latest backup before 10:00
   holdfast.platform.restic:
     settings: /etc/holdfast/backup/etcd.json
     state: chosen
     copy: '2026-11-21T10:00:00Z'
   register: __etcd_copy
 
-- name: Bring the shop's data back, as they were in the newest copy
+- name: Restore the shop data from the latest backup
   holdfast.platform.restic:
     settings: /etc/holdfast/backup/shop/settings.json
     state: fetched
@@ -82,30 +81,30 @@ EXAMPLES = r"""
 
 RETURN = r"""
 repositories:
-  description: What was done in each repository, with C(id), C(time), C(seconds) and C(error).
+  description: The result for each repository, with C(id), C(time), C(seconds) and C(error).
   type: dict
   returned: with O(state=made) and O(state=begun)
 bytes:
-  description: Size of the copy.
+  description: Size of the backup in bytes.
   type: int
   returned: with O(state=made) and O(state=begun)
 figures:
-  description: What the service says of the copy.
+  description: Statistics that the service reports about the backup.
   type: dict
   returned: with O(state=made) and O(state=begun)
 chosen:
-  description: The chosen copy, with C(repository), C(id) and C(time) (seconds since 1970).
+  description: The selected backup, with C(repository), C(id) and C(time) (Unix time).
   type: dict
   returned: with O(state=chosen) and O(state=fetched)
 kept:
-  description: Where that is now what the directory held before; empty when there was none.
+  description: The new path of the directory's previous contents. Empty if the directory did not exist.
   type: str
   returned: with O(state=fetched)
 problems:
-  description: What is wrong with the repositories, in words.
+  description: The problems with the repositories.
   type: list
   elements: str
-  returned: with all states but O(state=made) and O(state=begun)
+  returned: with all states except O(state=made) and O(state=begun)
 """
 
 import time
@@ -125,39 +124,39 @@ NOTHING: dict[str, Any] = {"repositories": {}, "bytes": 0, "figures": {}}
 
 
 def make(module: AnsibleModule, settings: rules.Settings) -> dict[str, Any]:
-    """One round now."""
-    first = module.params["state"] == "begun"
+    """Take a backup now."""
+    initial = module.params["state"] == "begun"
     if module.check_mode:
         return {"changed": True, **NOTHING}
-    done = rules.backup(settings, demanded=not first)
-    if done is None:
+    report = rules.backup(settings, demanded=not initial)
+    if report is None:
         return {"changed": False, **NOTHING}
-    complaints = rules.complaints(done)
-    if len(complaints) == len(settings.repositories) or (complaints and not first):
-        raise rules.BackupError("; ".join(complaints))
-    for complaint in complaints:
-        module.warn(f"no first copy of {settings.service} in {complaint}")
-    figures = done["manifest"]["figures"]
-    return {"changed": True, "repositories": done["repositories"], "bytes": done["bytes"], "figures": figures}
+    errors = rules.complaints(report)
+    if len(errors) == len(settings.repositories) or (errors and not initial):
+        raise rules.BackupError("; ".join(errors))
+    for error in errors:
+        module.warn(f"the initial backup of {settings.service} failed for {error}")
+    statistics = report["manifest"]["figures"]
+    return {"changed": True, "repositories": report["repositories"], "bytes": report["bytes"], "figures": statistics}
 
 
 def begin(module: AnsibleModule, settings: rules.Settings) -> dict[str, Any]:
-    """The first copy, where one is missing."""
+    """Take the initial backup if a repository needs one."""
     if not uncopied(settings, rules.all_copies(settings), module.params["give_up"]):
         return {"changed": False, **NOTHING}
     return make(module, settings)
 
 
 def stay_vacant(module: AnsibleModule, settings: rules.Settings) -> dict[str, Any]:
-    """Is there no older cluster whose place a new one would take?"""
+    """Fail if a new cluster would replace a previous one."""
     problems = withheld(older(settings, rules.all_copies(settings)), module.params["give_up"])
     if problems:
-        module.fail_json(msg=f"{settings.service} was not founded: {'; and '.join(problems)}", problems=problems)
+        module.fail_json(msg=f"{settings.service} was not bootstrapped: {'; and '.join(problems)}", problems=problems)
     return {"changed": False, "problems": []}
 
 
 def verify(module: AnsibleModule, settings: rules.Settings) -> dict[str, Any]:
-    """Is there a fresh copy in every repository?"""
+    """Fail unless every repository has a recent backup."""
     since = Path(module.params["settings"]).stat().st_mtime
     problems = rules.judge(settings, rules.all_copies(settings), since=since, now=time.time())
     if problems:
@@ -166,24 +165,26 @@ def verify(module: AnsibleModule, settings: rules.Settings) -> dict[str, Any]:
 
 
 def choose(module: AnsibleModule, settings: rules.Settings) -> dict[str, Any]:
-    """Which copy is meant; a repository that can't be read is no obstacle as long as another one has it."""
-    found = rules.all_copies(settings)
-    problems = [f"repository {name}: {said}" for name, said in found.items() if isinstance(said, str)]
+    """Select the requested backup. An unreadable repository is tolerated if another one has the backup."""
+    listings = rules.all_copies(settings)
+    problems = [f"repository {name}: {listing}" for name, listing in listings.items() if isinstance(listing, str)]
     try:
-        copy = rules.choose([copy for copies in found.values() for copy in copies if isinstance(copy, rules.Copy)],
-                            module.params["copy"])  # fmt: skip
+        snapshot = rules.choose(
+            [snapshot for snapshots in listings.values() for snapshot in snapshots if isinstance(snapshot, rules.Copy)],
+            module.params["copy"],
+        )  # fmt: skip
     except rules.BackupError as error:
         raise rules.BackupError("; ".join([str(error), *problems])) from error
-    return {"changed": False, "chosen": asdict(copy), "problems": problems}
+    return {"changed": False, "chosen": asdict(snapshot), "problems": problems}
 
 
 def bring_back(module: AnsibleModule, settings: rules.Settings) -> dict[str, Any]:
-    """Put a copy in the place of a directory."""
-    found, kept = choose(module, settings), ""
+    """Replace a directory with a backup."""
+    selection, kept = choose(module, settings), ""
     if not module.check_mode:
-        place, unit = Path(module.params["directory"]), module.params["unit"]
-        kept = directory.bring_back(settings, rules.Copy.of(found["chosen"]), place, unit)
-    return {**found, "changed": True, "kept": kept}
+        destination, unit = Path(module.params["directory"]), module.params["unit"]
+        kept = directory.bring_back(settings, rules.Copy.of(selection["chosen"]), destination, unit)
+    return {**selection, "changed": True, "kept": kept}
 
 
 ACTS = {
@@ -209,11 +210,11 @@ def main() -> None:
         required_if=[("state", "fetched", ["directory"])],
         supports_check_mode=True,
     )
-    given = module.params
-    if module.check_mode and given["state"] in ("begun", "vacant") and not Path(given["settings"]).exists():
-        module.exit_json(changed=False, **NOTHING, problems=[])  # a host where nothing is installed yet
+    params = module.params
+    if module.check_mode and params["state"] in ("begun", "vacant") and not Path(params["settings"]).exists():
+        module.exit_json(changed=False, **NOTHING, problems=[])  # nothing is installed on this host yet
     try:
-        module.exit_json(**ACTS[given["state"]](module, rules.load(given["settings"])))
+        module.exit_json(**ACTS[params["state"]](module, rules.load(params["settings"])))
     except (rules.BackupError, Failed) as error:
         module.fail_json(msg=str(error))
 

@@ -7,30 +7,30 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: restic_keys
-short_description: Let restic repositories be opened by the passphrases of today
+short_description: Rotate the passphrase of a service's restic repositories
 version_added: 0.1.0
 author:
   - Holdfast founders (@holdfast)
 description:
-  - One phase of the rotation of the passphrase with which a service's copies are encrypted. Which passphrases have to
-    open its repositories, and which must not, follows from the versions of the secret C(<service>/backup).
-  - In C(added) the next one is let in, in C(retired) the old one is taken out. In C(verified), C(drained) and
-    C(retired) it fails unless the repositories are open to the one, or closed to the other.
-  - The key that data are encrypted with is the repository's own and stays.
+  - Performs one phase of the rotation of the passphrase that encrypts a service's backups. The versions of the secret
+    C(<service>/backup) determine which passphrases the repositories must accept and which they must reject.
+  - C(added) adds the new passphrase, and C(retired) removes the old one. In C(verified), C(drained) and C(retired), the
+    module fails unless the repositories accept the new passphrase or reject the old one, as the phase requires.
+  - The repository's master key, which encrypts the data, does not change.
 attributes:
   check_mode:
     support: full
-    description: Only reads.
+    description: Only reads the repositories.
   diff_mode:
     support: none
-    description: There is nothing to show but passphrases.
+    description: A diff would contain only passphrases.
 options:
   service:
-    description: The service that makes the copies.
+    description: The service that takes the backups.
     type: str
     required: true
   settings:
-    description: The file with the settings of its backups, on the host.
+    description: Path to the service's backup settings on the host.
     type: path
     required: true
   phase:
@@ -39,16 +39,16 @@ options:
     choices: [added, verified, switched, drained, retired]
     required: true
   payload:
-    description: Private. What the controller's half of this module asks of the host's half.
+    description: Internal. The data that the action plugin passes to the module.
     type: dict
 notes:
-  - Run it on one member after the other (C(throttle=1)); two at once could let the same passphrase in twice.
+  - Run it on one member at a time (C(throttle=1)). Concurrent runs could add the same passphrase twice.
 seealso:
   - module: holdfast.platform.restic
 """
 
 EXAMPLES = r"""
-- name: Let the repositories be opened by the passphrases of today
+- name: Add the new passphrase to the repositories
   holdfast.platform.restic_keys:
     service: etcd
     settings: /etc/holdfast/backup/etcd.json
@@ -78,17 +78,17 @@ def main() -> None:
         supports_check_mode=True,
     )
     if module.params["payload"] is None:
-        module.fail_json(msg="this module is called by its action plugin only")
-    wanted = restic_keys.Wanted(**module.params["payload"])
+        module.fail_json(msg="this module must be called through its action plugin")
+    desired = restic_keys.Wanted(**module.params["payload"])
     changed = False
     problems: list[str] = []
     try:
         settings = restic.load(module.params["settings"])
         for repository in settings.repositories:
             if module.params["phase"] in ("added", "retired"):
-                changed |= restic_keys.ensure(settings, repository, wanted, check=module.check_mode)
+                changed |= restic_keys.ensure(settings, repository, desired, check=module.check_mode)
             if not module.check_mode:
-                problems += restic_keys.problems(settings, repository, wanted)
+                problems += restic_keys.problems(settings, repository, desired)
     except restic.BackupError as error:
         module.fail_json(msg=str(error), changed=changed)
     if problems:

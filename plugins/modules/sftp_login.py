@@ -7,17 +7,17 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: sftp_login
-short_description: Try which keys SFTP servers take, and which they have
+short_description: Test the client keys and host keys of SFTP servers
 version_added: 0.1.0
 author:
   - Holdfast founders (@holdfast)
 description:
-  - What a rotation of SSH keys asks of every host that makes backups. Each login is one of its own, in both directions
-    verified. Nothing is read or written there.
+  - An SSH key rotation runs this module on every host that takes backups. Each login uses its own connection and
+    verifies both the client key and the host key. No files are read or written on the server.
 attributes:
   check_mode:
     support: full
-    description: It only reads.
+    description: The module is read-only.
   diff_mode:
     support: none
     description: There is nothing to show.
@@ -25,31 +25,31 @@ options:
   state:
     description:
       - V(accepted) fails unless every login succeeds.
-      - V(refused) fails unless every login is refused, by the server or because of the server's own key. A server that
-        does not answer has refused nothing.
+      - V(refused) fails unless every login is rejected, either by the server or because of its host key. An
+        unreachable server does not count as a rejection.
     type: str
     choices: [accepted, refused]
     required: true
   logins:
-    description: The logins.
+    description: The logins to test.
     type: list
     elements: dict
     required: true
     suboptions:
       name:
-        description: For messages.
+        description: Name of the login, used in messages.
         type: str
         required: true
       address:
-        description: Of the server.
+        description: Address of the server.
         type: str
         required: true
       port:
-        description: Of the server.
+        description: Port of the server.
         type: int
         required: true
       user:
-        description: Who logs in.
+        description: User to log in as.
         type: str
         required: true
       key:
@@ -57,19 +57,19 @@ options:
         type: str
         required: true
       known_hosts:
-        description: Lines as in a known_hosts file. No other key of the server will do.
+        description: Lines in known_hosts format. No other host key is accepted.
         type: list
         elements: str
         required: true
 notes:
-  - The host needs the C(ssh) program.
+  - Requires C(ssh) on the host.
 seealso:
   - plugin: holdfast.platform.backup_rotation
     plugin_type: lookup
 """
 
 EXAMPLES = r"""
-- name: Make sure that the stores take the new keys
+- name: Verify that the backup stores accept the new keys
   holdfast.platform.sftp_login:
     state: accepted
     logins: "{{ lookup('holdfast.platform.backup_rotation', 'verified').accepted }}"
@@ -93,13 +93,13 @@ def main() -> None:
     )
     problems = []
     try:
-        for given in module.params["logins"]:
-            login = sftp_login.Login.of(given)
+        for params in module.params["logins"]:
+            login = sftp_login.Login.of(params)
             refusal = sftp_login.log_in(login)
             if module.params["state"] == "accepted" and refusal:
                 problems.append(f"{login.name}: {refusal}")
             elif module.params["state"] == "refused" and not refusal:
-                problems.append(f"{login.name}: the old key is still good there")
+                problems.append(f"{login.name}: the old key is still accepted")
     except Failed as failure:
         module.fail_json(msg=str(failure))
     if problems:

@@ -7,61 +7,62 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: upgrade
-short_description: Bring one member of a service to the newest packages, under guard
+short_description: Upgrade the packages of one member of a service, under the guard
 version_added: 0.1.0
 author:
   - Holdfast founders (@holdfast)
 description:
-  - What is due is asked of the host. A package is due when apt knows a newer version, a unit when it runs since before
-    its package was unpacked. So an upgrade that was cut off goes on where it was.
-  - A member is upgraded as M(holdfast.platform.member) restarts it. It has its turn, the cluster can spare it, it hands
-    the lead over, its packages change while its service still runs, its units restart, and it is back in sync.
+  - Pending work is read from the host, so an interrupted upgrade resumes. A package is pending if apt has a newer
+    version, and a unit is pending if it started before its package was unpacked.
+  - The sequence is that of a restart by M(holdfast.platform.member). The module acquires the lock, checks that the
+    cluster tolerates losing the member, and performs a switchover if needed. It then upgrades the packages while the
+    service is still running, restarts the units, and waits until the member is back in sync.
 extends_documentation_fragment:
   - holdfast.platform.guard
 attributes:
   check_mode:
     support: full
     description:
-      - Says what is due by today's package lists, and warns when the guard would refuse it as things are.
-      - Fetches no package, and leaves the host's own lists as they are.
+      - Reports the pending work according to fresh package lists, and warns if the guard would currently refuse it.
+      - Downloads no packages, and does not change the host's package lists.
   diff_mode:
     support: none
     description: Packages have no diff.
 options:
   service:
-    description: The service's name in the catalogue.
+    description: The service's name in the service catalog.
     type: str
     required: true
   packages:
-    description: The service's packages, and the unit that runs each.
+    description: The service's packages, each mapped to the unit that runs it.
     type: dict
     required: true
   units:
-    description: Units of the service, in the order of their start.
+    description: Units of the service, in start order.
     type: list
     elements: str
     required: true
   state:
     description:
-      - V(fetched) renews the package lists, downloads what is due, and changes nothing else.
-      - V(upgraded) installs it.
+      - V(fetched) updates the package lists, downloads the pending packages, and changes nothing else.
+      - V(upgraded) installs the pending packages.
     type: str
     choices: [fetched, upgraded]
     default: upgraded
   stops:
     description:
-      - Whether units stop before their packages change. Programs want that which load parts of themselves later, as
-        those in Java do.
+      - Whether to stop the units before upgrading their packages. Needed for applications that load code lazily, such
+        as Java applications.
     type: bool
     default: false
   timeout:
-    description: Seconds until the member has to be back in sync.
+    description: Seconds to wait for the member to be back in sync.
     type: int
     default: 300
 """
 
 EXAMPLES = r"""
-- name: Fetch what is due
+- name: Download the pending packages
   holdfast.platform.upgrade:
     service: postgresql
     packages: {postgresql-17: patroni.service, patroni: patroni.service, pgbouncer: pgbouncer.service}
@@ -71,26 +72,26 @@ EXAMPLES = r"""
 
 RETURN = r"""
 packages:
-  description: Packages that are due, or were until now, each with its versions.
+  description: Packages that are pending or were just upgraded, each with its old and new version.
   type: list
   elements: str
   returned: always
   sample: [patroni 4.0.6-1 -> 4.0.7-3]
 units:
-  description: Units that are due for a restart, or were until now.
+  description: Units that need a restart or were just restarted.
   type: list
   elements: str
   returned: always
 leads:
-  description: Whether the member leads its cluster.
+  description: Whether the member is the leader of its cluster.
   type: bool
   returned: state is fetched
 successor:
-  description: The member that took the lead over, because this one led. Empty when nobody had to.
+  description: The new leader if this member was the leader. Empty if there was no switchover.
   type: str
   returned: state is upgraded
 seconds:
-  description: How long it took.
+  description: Duration in seconds.
   type: float
   returned: always
 """
@@ -117,38 +118,38 @@ from ansible_collections.holdfast.platform.plugins.module_utils._host import pac
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
 
 
-def read(given: Mapping[str, Any], *, check: bool) -> cluster_upgrade.Due:
-    """Ask the host what is due. check: nothing was fetched before. Raises Failed."""
-    look = cluster_upgrade.foresee if check else cluster_upgrade.read
-    due = look(given["packages"], given["units"])
-    if not given["stops"]:
-        return due
-    # One that stands still may have been cut off before its new start.
-    idle = {unit.name for unit in member.read_units(sorted(set(given["packages"].values()))) if not unit.runs}
-    return replace(due, units=[unit for unit in given["units"] if unit in {*due.units, *idle}])
+def read(params: Mapping[str, Any], *, check: bool) -> cluster_upgrade.Due:
+    """Read the pending work from the host. check: the package lists were not updated beforehand. Raises Failed."""
+    read_pending = cluster_upgrade.foresee if check else cluster_upgrade.read
+    pending = read_pending(params["packages"], params["units"])
+    if not params["stops"]:
+        return pending
+    # A stopped unit may be left over from an upgrade that was interrupted before the restart.
+    stopped = {unit.name for unit in member.read_units(sorted(set(params["packages"].values()))) if not unit.runs}
+    return replace(pending, units=[unit for unit in params["units"] if unit in {*pending.units, *stopped}])
 
 
-def renew(given: Mapping[str, Any], due: cluster_upgrade.Due) -> None:
-    """Install what is due and restart its units. Raises Failed."""
+def renew(params: Mapping[str, Any], due: cluster_upgrade.Due) -> None:
+    """Install the pending packages and restart their units. Raises Failed."""
     if due.packages:
-        for unit in reversed(due.units if given["stops"] else ()):
-            member.carry_out(member.Step("stop", unit), given["timeout"])
+        for unit in reversed(due.units if params["stops"] else ()):
+            member.carry_out(member.Step("stop", unit), params["timeout"])
         cluster_upgrade.install(due.packages)
     for unit in due.units:
-        member.carry_out(member.Step("restart", unit), given["timeout"])
-    member.insist(member.read_units(given["units"]))
+        member.carry_out(member.Step("restart", unit), params["timeout"])
+    member.insist(member.read_units(params["units"]))
 
 
-def upgrade(given: Mapping[str, Any], due: cluster_upgrade.Due) -> str:
-    """Upgrade the member, under guard. Returns the member that took the lead over."""
-    if not given["guard"]:
-        renew(given, due)
+def upgrade(params: Mapping[str, Any], due: cluster_upgrade.Due) -> str:
+    """Upgrade the member under the guard. Returns the new leader, if any."""
+    if not params["guard"]:
+        renew(params, due)
         return ""
-    adapter, lock = guard_options.adapter(given["guard"]), guard_options.lock(given["guard"])
-    wish = cluster_guard.Stop(
-        given["guard"]["name"], leader=bool(set(due.units) & adapter.units), timeout=given["timeout"]
+    adapter, lock = guard_options.adapter(params["guard"]), guard_options.lock(params["guard"])
+    request = cluster_guard.Stop(
+        params["guard"]["name"], leader=bool(set(due.units) & adapter.units), timeout=params["timeout"]
     )
-    return cluster_guard.stop(adapter, lock, wish, lambda: renew(given, due))
+    return cluster_guard.stop(adapter, lock, request, lambda: renew(params, due))
 
 
 def main() -> None:
@@ -164,34 +165,34 @@ def main() -> None:
         },
         supports_check_mode=True,
     )
-    given, begin = module.params, time.monotonic()
-    more: dict[str, Any] = {}
+    params, start = module.params, time.monotonic()
+    extra: dict[str, Any] = {}
     try:
-        if given["state"] == "fetched":
+        if params["state"] == "fetched":
             if not module.check_mode:
-                packages.allow_services()  # a run that was killed while it installed may have forbidden them
-                due = cluster_upgrade.fetch(given["packages"], given["units"])
+                packages.allow_services()  # a run that was killed during installation may have left starts blocked
+                pending = cluster_upgrade.fetch(params["packages"], params["units"])
             else:
-                due = read(given, check=True)
-            guard = given["guard"]
-            more["leads"] = bool(guard) and guard_options.adapter(guard).load().leads(guard["name"])
+                pending = read(params, check=True)
+            guard = params["guard"]
+            extra["leads"] = bool(guard) and guard_options.adapter(guard).load().leads(guard["name"])
             changed = False
         else:
-            due = read(given, check=module.check_mode)
-            changed = bool(due.packages or due.units)
+            pending = read(params, check=module.check_mode)
+            changed = bool(pending.packages or pending.units)
             if changed and module.check_mode:
-                guard_options.foresee(module, given["guard"])
-            more["successor"] = upgrade(given, due) if changed and not module.check_mode else ""
+                guard_options.foresee(module, params["guard"])
+            extra["successor"] = upgrade(params, pending) if changed and not module.check_mode else ""
     except cluster_guard.Refused as refusal:
-        refusals.fail(module, given["service"], refusal)
+        refusals.fail(module, params["service"], refusal)
     except Failed as error:
-        module.fail_json(msg=f"{given['service']}: {error}")
+        module.fail_json(msg=f"{params['service']}: {error}")
     module.exit_json(
         changed=changed,
-        packages=[f"{name} {change}" for name, change in due.packages.items()],
-        units=list(due.units),
-        seconds=round(time.monotonic() - begin, 1),
-        **more,
+        packages=[f"{name} {change}" for name, change in pending.packages.items()],
+        units=list(pending.units),
+        seconds=round(time.monotonic() - start, 1),
+        **extra,
     )
 
 

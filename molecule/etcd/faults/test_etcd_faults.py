@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What a cluster lives through: a store that is down, a restore that is killed, a full database."""
+"""Faults that a cluster survives: a backup store outage, a killed restore and a full database."""
 
 from __future__ import annotations
 
@@ -31,13 +31,13 @@ except urllib.error.HTTPError as refused:
 
 
 def post(etcd: Etcd, path: str, body: dict[str, Any], token: str = "") -> dict[str, Any]:
-    """Ask data-a1's gateway as a client of any language would, with a token that it has."""
-    said = etcd.lab.run("data-a1", f"python3 -c '{ASK}'", json.dumps([path, token, body]))
-    return dict(json.loads(said))
+    """Call the gateway on data-a1 with an existing token, as a client in any language would."""
+    output = etcd.lab.run("data-a1", f"python3 -c '{ASK}'", json.dumps([path, token, body]))
+    return dict(json.loads(output))
 
 
 def kept(etcd: Etcd) -> dict[str, int]:
-    """How many data directories each member has kept aside."""
+    """Count the previous data directories that each member has kept."""
     count = "find /var/lib/etcd -path '*/holdfast/before-*/member' -prune | wc -l"
     return {host: int(etcd.lab.run(host, count)) for host in MEMBERS}
 
@@ -46,79 +46,81 @@ def kept(etcd: Etcd) -> dict[str, int]:
 def test_a_store_that_is_down_costs_the_other_no_copy(etcd: Etcd) -> None:
     etcd.ctl("put /test/any thing")
     etcd.lab.run(etcd.leader(), "systemctl start holdfast-backup-etcd")
-    made = etcd.copies()
-    assert sorted(made["repositories"]) == ["backup-a1", "backup-b1"]
-    assert not any(result["error"] for result in made["repositories"].values())
-    assert made["manifest"]["figures"]["revision"] > 0
+    first = etcd.copies()
+    assert sorted(first["repositories"]) == ["backup-a1", "backup-b1"]
+    assert not any(result["error"] for result in first["repositories"].values())
+    assert first["manifest"]["figures"]["revision"] > 0
     etcd.lab.run("backup-b1", "systemctl stop holdfast-backup-store")
     try:
-        done = etcd.play("backup")
-        assert done.returncode == 2
-        assert "repository backup-b1: " in done.stdout
-        again = etcd.copies()
-        assert again["repositories"]["backup-a1"]["id"] not in ("", made["repositories"]["backup-a1"]["id"])
-        checked = etcd.play("verify")
-        assert checked.returncode == 2
-        assert "backup of etcd: repository backup-b1: " in checked.stdout
-        assert "backup-a1:" not in checked.stdout
+        backup_run = etcd.play("backup")
+        assert backup_run.returncode == 2
+        assert "repository backup-b1: " in backup_run.stdout
+        second = etcd.copies()
+        assert second["repositories"]["backup-a1"]["id"] not in ("", first["repositories"]["backup-a1"]["id"])
+        verify_run = etcd.play("verify")
+        assert verify_run.returncode == 2
+        assert "backup of etcd: repository backup-b1: " in verify_run.stdout
+        assert "backup-a1:" not in verify_run.stdout
     finally:
         etcd.lab.run("backup-b1", "systemctl start holdfast-backup-store")
 
 
 def test_a_restore_that_was_killed_is_run_again_and_loses_nothing(etcd: Etcd) -> None:
-    """The old data and today's password survive, leases of the copy's time do not, and no client with a token waits."""
+    """The old data and the current password survive, the backup's leases do not, and old tokens never block."""
     etcd.ctl("put /test/restore/kept before; etcdctl put /holdfast/postgresql/none/sync stale")
     lease = etcd.ctl("lease grant 3600").split()[1]
     etcd.ctl(f"put --lease={lease} /test/restore/leased old")
     etcd.lab.run(etcd.leader(), "systemctl start holdfast-backup-etcd")
-    copy = etcd.copies()["repositories"]["backup-b1"]["id"]
+    backup_id = etcd.copies()["repositories"]["backup-b1"]["id"]
     before = json.loads(etcd.ctl("get /test/restore/kept -w json"))["header"]["revision"]
     etcd.ctl("put /test/restore/kept after")
-    aside = kept(etcd)
+    kept_before = kept(etcd)
     password = etcd.password()
     token = post(etcd, "auth/authenticate", {"name": "root", "password": password})["token"]
     etcd.ctl(f"user passwd root --interactive=false <<< {TODAY}")
 
     try:
-        options = ("-e", f"etcd_restore_time={copy[:12]}", "-e", f"etcd_root_password={TODAY}")
+        options = ("-e", f"etcd_restore_time={backup_id[:12]}", "-e", f"etcd_root_password={TODAY}")
         etcd.killed("restore", "Swap the data of all members", *options)
-        begin = time.monotonic()
+        start = time.monotonic()
         good(etcd.play("restore", *options))
-        figures = etcd.record("restore")["figures"]
-        print(f"restore of three members: {time.monotonic() - begin:.0f} s, outage {figures['outage_seconds']} s")
-        assert figures["copy"] == copy[:8]
-        # An answer, and at once: with a token of etcd's own kind a client waits until the log has grown.
-        answer = post(etcd, "kv/range", {"key": "L3Rlc3Q="}, token)
-        assert "header" in answer or answer["message"].endswith(("auth store is old", "invalid auth token")), answer
+        statistics = etcd.record("restore")["figures"]
+        print(f"restore of three members: {time.monotonic() - start:.0f} s, outage {statistics['outage_seconds']} s")
+        assert statistics["copy"] == backup_id[:8]
+        # The response must be immediate. With etcd's simple tokens, a client would block until the log catches up.
+        response = post(etcd, "kv/range", {"key": "L3Rlc3Q="}, token)
+        assert "header" in response or response["message"].endswith(("auth store is old", "invalid auth token")), (
+            response
+        )
         with pytest.raises(LabError, match="authentication failed"):
             etcd.ctl("get /test/restore/kept")
     finally:
         etcd.ctl(f"--user root:{TODAY} user passwd root --interactive=false <<< {password}", login=False)
 
-    found = json.loads(etcd.ctl("get --prefix /test/restore/ -w json"))
+    restored = json.loads(etcd.ctl("get --prefix /test/restore/ -w json"))
     assert etcd.ctl("get --prefix /test/restore/").split() == ["/test/restore/kept", "before"]
-    assert found["header"]["revision"] > before + 1_000_000_000
+    assert restored["header"]["revision"] > before + 1_000_000_000
     assert etcd.ctl("get /holdfast/postgresql/none/sync").strip() == ""
-    # Once by the run that ended, and once more where the one that was killed had come to the swap.
-    more = {host: count - aside[host] for host, count in kept(etcd).items()}
-    assert set(more.values()) <= {1, 2}, more
+    # One from the completed run, and another if the killed run had reached the swap.
+    added = {host: count - kept_before[host] for host, count in kept(etcd).items()}
+    assert set(added.values()) <= {1, 2}, added
     good(etcd.play("verify"))
 
 
 def test_a_full_database_is_emptied_and_writes_go_on(etcd: Etcd) -> None:
-    """The history goes, then the space, the leader's last; the alarm ends when there is room."""
+    """Maintenance compacts, defragments with the leader last, and disarms the alarm once there is free space."""
     small = ("-e", json.dumps({"etcd_quota_backend_bytes": 16 * 1024 * 1024}))
     good(etcd.play("site", *small))
     fill = "dd if=/dev/urandom bs=1M count=1 status=none | base64 -w0 | head -c 1000000 > /tmp/megabyte"
     etcd.ctl(f"version; {fill}; for i in $(seq 40); do etcdctl put /test/large < /tmp/megabyte || break; done")
     assert etcd.ctl("alarm list").count("NOSPACE") >= 1
-    checked = etcd.play("verify", *small)
-    assert checked.returncode == 2
-    assert "alarm NOSPACE" in checked.stdout
+    verify_run = etcd.play("verify", *small)
+    assert verify_run.returncode == 2
+    assert "alarm NOSPACE" in verify_run.stdout
     leader = etcd.leader()
-    words = "journalctl -q -o cat -u holdfast-maintain-etcd -n 6"
-    done = etcd.lab.run(leader, f"systemctl start holdfast-maintain-etcd; {words}")
-    order = [line.split(":2379")[0].split("//")[1] for line in done.splitlines() if "defragmented" in line]
+    show_journal = "journalctl -q -o cat -u holdfast-maintain-etcd -n 6"
+    journal = etcd.lab.run(leader, f"systemctl start holdfast-maintain-etcd; {show_journal}")
+    order = [line.split(":2379")[0].split("//")[1] for line in journal.splitlines() if "defragmented" in line]
     assert len(order) == len(MEMBERS)
     assert order[-1] == etcd.lab.address(leader)
     assert etcd.ctl("alarm list").strip() == ""

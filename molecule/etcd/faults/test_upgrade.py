@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Newer packages reach every member, the leader last, while a client writes."""
+"""A rolling upgrade reaches every member, with the leader last, while a client writes."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ from tests.runs import good
 pytestmark = pytest.mark.full
 PACKAGES = ("etcd-client", "etcd-server")
 
-# Writes keys 0, 1, ... one after the other until the file /tmp/enough is there; each until some member has taken it.
+# Writes keys 0, 1, ... in sequence until the file /tmp/enough exists. Retries each key until a member accepts it.
 WRITER = """
 import base64, json, os, ssl, sys, time, urllib.request
 endpoints, password = json.load(sys.stdin)
@@ -61,9 +61,9 @@ def _no_leftovers(etcd: Etcd) -> Iterator[None]:
 
 
 def test_nothing_newer_changes_nothing(etcd: Etcd) -> None:
-    done = good(etcd.play("upgrade"))
+    output = good(etcd.play("upgrade"))
     assert etcd.record("upgrade")["figures"] == {"members": 0, "packages": "", "switchovers": 0}
-    row = next(line for line in done.splitlines() if line.startswith("etcd "))
+    row = next(line for line in output.splitlines() if line.startswith("etcd "))
     assert row.split()[2] == "0", row
 
 
@@ -80,22 +80,22 @@ def test_members_one_by_one_the_leader_last(etcd: Etcd) -> None:
     writer.stdin.write(urls)
     writer.stdin.close()
     writer.stdin = None
-    begin, moment = time.monotonic(), time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime())
+    start, moment = time.monotonic(), time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime())
     good(etcd.play("upgrade"))
     etcd.lab.run("data-a1", "touch /tmp/enough")
-    figures = json.loads(writer.communicate(timeout=60)[0])
-    print(f"upgrade of three members: {time.monotonic() - begin:.0f} s; a writer meanwhile: {figures}")
-    assert 0 < figures["gap"] < 10
+    statistics = json.loads(writer.communicate(timeout=60)[0])
+    print(f"upgrade of three members: {time.monotonic() - start:.0f} s; concurrent writer: {statistics}")
+    assert 0 < statistics["gap"] < 10
     count = int(etcd.ctl("get --prefix --keys-only /test/written/ | grep -c ."))
-    assert count >= figures["written"] > 0
+    assert count >= statistics["written"] > 0
 
-    found = newer_packages.versions(etcd.lab, MEMBERS, PACKAGES)
-    assert all(version.endswith("+lab1") for has in found.values() for version in has.values()), found
-    begun = {
+    versions = newer_packages.versions(etcd.lab, MEMBERS, PACKAGES)
+    assert all(version.endswith("+lab1") for installed in versions.values() for version in installed.values()), versions
+    start_times = {
         host: etcd.lab.run(host, "systemctl show etcd -P ExecMainStartTimestamp --timestamp=unix") for host in MEMBERS
     }
-    assert max(begun, key=lambda host: begun[host]) == leader, "the leader was not the last to start"
+    assert max(start_times, key=lambda host: start_times[host]) == leader, "the leader was not the last to start"
     record = etcd.record("upgrade")
     assert (record["outcome"], record["figures"]["members"], record["figures"]["switchovers"]) == ("succeeded", 3, 1)
-    assert etcd.copies(leader)["manifest"]["time"] >= moment, "no copy was made before"
+    assert etcd.copies(leader)["manifest"]["time"] >= moment, "no backup was taken before the upgrade"
     good(etcd.play("verify"))

@@ -1,9 +1,10 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""One at a time on a host: what a run has begun there goes on when its controller dies, and the next run waits.
+"""Host-local locks: a step keeps running on the host when its controller dies, and the next run waits for it.
 
-A restore has steps on all hosts, and other runs between them: what it has stopped stays so until it says otherwise.
+A restore has steps on all hosts, and other runs can occur between them. Units that it stopped stay stopped until it
+releases them.
 """
 
 from __future__ import annotations
@@ -18,56 +19,58 @@ from ansible_collections.holdfast.platform.plugins.module_utils._host import dur
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
 from ansible_collections.holdfast.platform.plugins.module_utils._host.wait import until
 
-#: A file for each unit that a restore keeps stopped, with the reason for people. No run starts such a unit.
+#: Holds one file per unit that a restore keeps stopped, with a human-readable reason. No run starts such a unit.
 HELD = Path("/var/lib/holdfast/held")
 
 
 @contextmanager
 def alone(lock: Path, busy: str, seconds: float) -> Iterator[None]:
-    """Hold the file `lock`, which ends with the process. Raises Failed, saying `busy`, when another has it for longer
-    than `seconds`."""
+    """Lock the file `lock`. The lock is released when the process exits.
+
+    Raises Failed with the message `busy` if another process holds the lock for longer than `seconds`.
+    """
     with lock.open("a", encoding="utf-8") as file:
 
-        def look() -> str:
+        def try_lock() -> str:
             try:
                 fcntl.flock(file, fcntl.LOCK_EX | fcntl.LOCK_NB)
             except BlockingIOError:
                 return busy
             return ""
 
-        if reason := until(look, seconds):
+        if reason := until(try_lock, seconds):
             raise Failed(reason)
         yield
 
 
 def restoring(service: str) -> AbstractContextManager[None]:
-    """Keep the steps of restores and drills of this service apart on this host. Raises Failed after an hour."""
-    busy = f"another restore of {service} is still at work on this host"
+    """Serialize the restore and drill steps of a service on this host. Raises Failed after an hour."""
+    busy = f"another restore of {service} is still running on this host"
     return alone(Path(f"/run/lock/holdfast-{service}-restore.lock"), busy, 3600)
 
 
 def hold(service: str, units: Iterable[str], root: Path = HELD, way_back: str = "") -> None:
-    """Let no other run start these units until a restore of the service releases them.
+    """Prevent other runs from starting these units until a restore of the service releases them.
 
-    way_back: how people give the restore up, where it takes more than to remove what stands here.
+    way_back: how to abort the restore, if deleting the hold file is not enough.
     """
     root.mkdir(mode=0o700, parents=True, exist_ok=True)
-    begun = datetime.now(timezone.utc).strftime("%Y-%m-%d %H:%M:%S UTC")
+    started_at = datetime.now(timezone.utc).strftime("%Y-%m-%d %H:%M:%S UTC")
     for unit in units:
-        said = f"a restore of {service}, begun at {begun}, keeps {unit} stopped and has not ended"
-        durable.write(root / unit, f"{said}\n{way_back}" if way_back else said)
+        message = f"a restore of {service}, begun at {started_at}, keeps {unit} stopped and has not ended"
+        durable.write(root / unit, f"{message}\n{way_back}" if way_back else message)
 
 
 def release(units: Iterable[str], root: Path = HELD) -> None:
-    """Let every run start these units again."""
+    """Allow all runs to start these units again."""
     for unit in units:
         (root / unit).unlink(missing_ok=True)
 
 
 def check_held(units: Iterable[str], root: Path = HELD) -> None:
-    """Raise Failed when a restore keeps one of these units stopped."""
+    """Raise Failed if a restore keeps one of these units stopped."""
     for file in (root / unit for unit in units):
         if file.is_file():
-            said, _, way_back = file.read_text(encoding="utf-8").partition("\n")
-            way_back = way_back or f"delete {file} on each host to go on with the data that are there"
-            raise Failed(f"{said}. Wait for it. If it was cut off, run it again; or {way_back}")
+            message, _, way_back = file.read_text(encoding="utf-8").partition("\n")
+            way_back = way_back or f"delete {file} on each host to continue with the existing data"
+            raise Failed(f"{message}. Wait for the restore to finish. If it was interrupted, rerun it; or {way_back}")

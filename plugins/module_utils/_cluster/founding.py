@@ -1,9 +1,9 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What a cluster that is about to be founded would take the place of: an older one, of which the stores hold copies.
+"""Detect whether a bootstrap would replace a previous cluster that has backups in the backup stores.
 
-Empty hosts look the same on a site's first day and on the day after all of them were lost.
+Empty hosts look the same on a new site and after the loss of all hosts.
 """
 
 from __future__ import annotations
@@ -15,33 +15,33 @@ from ansible_collections.holdfast.platform.plugins.module_utils._copies.restic i
 
 
 def older(settings: Settings, copies: Mapping[str, Sequence[Copy] | str]) -> list[Loss]:
-    """Describe the older cluster that the repositories know of, and those that can't be asked for one.
+    """Return a loss for the previous cluster in the repositories, and one for each unreadable repository.
 
-    copies holds those of each repository, or why it can't be read. The name of a loss changes with the newest copy.
+    copies maps each repository to its backups or its read error. The name of a loss changes with the latest backup.
     """
     service = settings.service
     losses = [
         Loss(
             f"{service}/{name}",
-            f"store {name} can't be asked whether it holds copies of an older {service}: {found}. Start it, or set "
-            f"it up before {service} (tag backup_store)",
+            f"cannot check backup store {name} for backups of a previous {service} cluster: {listing}. Start the "
+            f"backup store, or deploy it before {service} (tag backup_store)",
         )
-        for name, found in copies.items()
-        if isinstance(found, str)
+        for name, listing in copies.items()
+        if isinstance(listing, str)
     ]
-    known = [copy for found in copies.values() if not isinstance(found, str) for copy in found]
-    if known:
-        newest = max(known, key=lambda copy: copy.time)
-        what = (
-            f"the stores hold copies of an older {service}, the newest of {spell(newest.time)} in {newest.repository}. "
-            f"To have it back, restore it: holdfast restore {service} (or the playbook restore with the tag "
-            f"{service}). A new one would begin empty, and its copies would take the place of the old ones"
+    snapshots = [copy for listing in copies.values() if not isinstance(listing, str) for copy in listing]
+    if snapshots:
+        latest = max(snapshots, key=lambda copy: copy.time)
+        description = (
+            f"the backup stores have backups of a previous {service} cluster (latest: {spell(latest.time)} in "
+            f"{latest.repository}). To restore it, run holdfast restore {service} (or the restore playbook with the "
+            f"tag {service}). A new cluster would start empty, and its backups would replace the old ones"
         )
-        losses.insert(0, Loss(f"{service}/{newest.id[:8]}", what))
+        losses.insert(0, Loss(f"{service}/{latest.id[:8]}", description))
     return losses
 
 
 def uncopied(settings: Settings, copies: Mapping[str, Sequence[Copy] | str], given_up: Collection[str]) -> bool:
-    """Whether a cluster that has just begun lacks a copy: a repository has none, or only those of one given up."""
-    missing = any(isinstance(found, str) or not found for found in copies.values())
+    """Return whether a new cluster needs a backup: a repository has none, or only those of a discarded cluster."""
+    missing = any(isinstance(listing, str) or not listing for listing in copies.values())
     return missing or any(loss.name in given_up for loss in older(settings, copies))

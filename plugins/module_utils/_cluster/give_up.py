@@ -1,10 +1,10 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What can't be undone happens only when a person has named it: the one way to ask, and the one way to say yes.
+"""Confirmation of data loss: an irreversible step runs only after an operator has confirmed the loss by name.
 
-A step that would lose something describes each loss and asks `withheld`; whatever is left is a reason to refuse. Names
-carry what tells one loss from the next of its kind (a cluster's identity, say): a yes of yesterday is none today.
+A destructive step describes each loss and calls `unconfirmed`; every result is a reason to refuse. A name includes
+something unique to the loss, such as a cluster's identity, so an old confirmation never applies to a new loss.
 """
 
 from __future__ import annotations
@@ -12,22 +12,22 @@ from __future__ import annotations
 from collections.abc import Collection, Iterable
 from dataclasses import dataclass
 
-#: The variable that says yes, a list of names. docs/operations/give-up.md lists the names.
+#: The variable that lists the confirmed losses. docs/operations/give-up.md documents the names.
 VARIABLE = "site_give_up"
 
 
 @dataclass(frozen=True)
 class Loss:
-    """Something that would be gone for good: `name`, by which it is given up, and `what`, as a sentence begins."""
+    """A permanent loss. `name` is used to confirm it; `what` describes it and starts the error message."""
 
     name: str
     what: str
 
 
 def withheld(losses: Iterable[Loss], given_up: Collection[str]) -> list[str]:
-    """Say why not to go on: a reason for each loss that nobody has named. Empty when all of them are."""
+    """Return an error message for each loss that has not been confirmed."""
     return [
-        f"{loss.what}; only when that may be lost for good, run again with {VARIABLE}={loss.name} "
+        f"{loss.what}; to confirm this permanent loss, rerun with {VARIABLE}={loss.name} "
         f"(holdfast: --confirm-data-loss {loss.name})"
         for loss in losses
         if loss.name not in given_up

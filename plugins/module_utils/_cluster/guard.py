@@ -1,10 +1,10 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""May this member of a cluster stop now?
+"""Decide whether a cluster member can be stopped now.
 
-An adapter loads the live state of its service (`Adapter.load`); the state decides, purely. `stop` is the one sequence
-in which a member is stopped: its turn, the question, a hand-over by the leader, the act, and back in sync.
+An adapter loads the live state of its service (`Adapter.load`), and the state decides without side effects. Members
+are only stopped through `stop`: acquire the lock, check the cluster, switch over if needed, act, and wait for sync.
 """
 
 from __future__ import annotations
@@ -18,108 +18,108 @@ from ansible_collections.holdfast.platform.plugins.module_utils._cluster.lock im
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
 from ansible_collections.holdfast.platform.plugins.module_utils._host.wait import REAL, Clock, until
 
-#: Seconds for which a reason may last before it is a refusal: a member that has just been started is not in sync yet.
+#: Seconds to wait for a blocking reason to clear before refusing: a member that has just started is not in sync yet.
 PATIENCE = 20
-#: Seconds for which the leader lets other members of the same run ask for their turn before it.
+#: Seconds that the leader waits so that other members of the same run can queue for the lock first.
 COURTESY = 4
-#: Seconds for a planned hand-over, until the former leader is in sync again: it archives its last WAL before it ends.
+#: Seconds for a switchover, until the old leader is in sync again: it archives its last WAL before it exits.
 HAND_OVER = 300
 
 
 class Passing(str):
-    """A reason that ends by itself, such as copies on their way. It is waited for as long as for a member."""
+    """A reason that clears by itself, such as relocating shards. It gets the same timeout as a starting member."""
 
     __slots__ = ()
 
 
 class Refused(Failed):
-    """The cluster can't spare the member; nothing was done. reasons has all of them."""
+    """The cluster cannot tolerate losing the member; nothing was changed. `reasons` lists all reasons."""
 
     def __init__(self, name: str, reasons: list[str]) -> None:
-        """Take the member and why."""
-        super().__init__(f"{name} may not stop now: {'; '.join(reasons)}")
+        """Store the reasons and build the message."""
+        super().__init__(f"{name} cannot be stopped now: {'; '.join(reasons)}")
         self.reasons = reasons
 
 
 class State(Protocol):
-    """One look at a cluster, and what follows from it."""
+    """The state of a cluster at one moment, and the decisions derived from it."""
 
     def down(self, name: str) -> bool:
-        """Tell whether the member does not work at all: stopping it costs nothing."""
+        """Return whether the member is down, in which case stopping it is harmless."""
 
     def leads(self, name: str) -> bool:
-        """Tell whether the member leads."""
+        """Return whether the member is the leader."""
 
     def reasons(self, name: str) -> list[str]:
-        """Say why the member may not stop now; empty when it may."""
+        """Return the reasons why the member cannot be stopped now."""
 
     def successor(self, name: str) -> str:
-        """Name the member that is to lead instead; empty when there is nobody."""
+        """Return the member that should become the leader, or an empty string if there is no candidate."""
 
     def missing(self, name: str, before: Any) -> list[str]:
-        """Say what the member still lacks until it is in sync as in the state before; empty when it is."""
+        """Return the reasons why the member is not yet back in sync, compared with the state `before`."""
 
 
 class Adapter(Protocol):
-    """What a service knows of its cluster."""
+    """The service-specific interface to a cluster."""
 
-    #: Units of the member whose stop the cluster feels; others of the host (a proxy, say) move no leader.
+    #: Units whose stop affects the cluster. Other units on the host, such as a proxy, cause no switchover.
     units: frozenset[str]
-    #: Whether there are several leaders, which must not wait for each other.
+    #: Whether the cluster has several leaders, which must not wait for each other.
     leaders: bool
 
     def load(self) -> State:
-        """Look at the cluster. What can't be read is part of the state."""
+        """Load the cluster state. Read errors become part of the state."""
 
     def hand_over(self, name: str, successor: str) -> None:
-        """Let successor lead. Raises Failed when it does not."""
+        """Make `successor` the leader. Raises Failed if the switchover fails."""
 
 
 @runtime_checkable
 class Preparing(Protocol):
-    """An adapter whose cluster is prepared for the time in which a member is away."""
+    """An adapter that prepares its cluster for a member's downtime."""
 
     def away(self, name: str, *, returns: bool) -> AbstractContextManager[None]:
-        """Prepare it, and undo that whatever happens meanwhile. returns: whether the member comes back."""
+        """Prepare the cluster, and always undo that on exit. returns: whether the member will come back."""
 
     def prepare(self, name: str) -> None:
-        """The first half of `away`, for a reboot, which ends this process."""
+        """Run the first half of `away`. Used for a reboot, which ends this process."""
 
     def resume(self) -> None:
-        """The second half of `away`."""
+        """Run the second half of `away`."""
 
 
 @runtime_checkable
 class Owed(Protocol):
-    """An adapter whose members may owe an effect that no file tells of."""
+    """An adapter whose members can have a pending restart or reload that no file change indicates."""
 
     def overdue(self, name: str) -> dict[str, str]:
-        """Return the units, each with reload or restart."""
+        """Map each affected unit to reload or restart."""
 
 
-def ask(adapter: Adapter, lock: Lock, name: str, clock: Clock = REAL, longest: float = PATIENCE) -> State:
-    """Return the state in which the member may stop.
+def ask(adapter: Adapter, lock: Lock, name: str, clock: Clock = REAL, transient_timeout: float = PATIENCE) -> State:
+    """Wait until the member can be stopped, and return that state.
 
-    Raises Refused when the reasons against it last longer than PATIENCE, or those that pass longer than `longest`. All
-    of them may pass while another member is on its way.
+    Raises Refused if blocking reasons persist for longer than GRACE_PERIOD, or transient ones for longer than
+    `transient_timeout`. All reasons count as transient while another member is starting.
     """
-    begin = clock.now()
+    start = clock.now()
     while True:
         state = adapter.load()
         reasons = state.reasons(name)
         if not reasons:
             return state
-        passed = clock.now() - begin
-        passing = all(isinstance(reason, Passing) for reason in reasons)
-        if passed >= max(PATIENCE, longest) or (passed >= PATIENCE and not passing and not lock.coming()):
+        elapsed = clock.now() - start
+        transient = all(isinstance(reason, Passing) for reason in reasons)
+        if elapsed >= max(PATIENCE, transient_timeout) or (elapsed >= PATIENCE and not transient and not lock.coming()):
             raise Refused(name, reasons)
         clock.sleep(1)
 
 
 def foresee(adapter: Adapter, lock: Lock, name: str) -> list[str]:
-    """Say why a run would not be allowed to stop the member, as things are; nothing is taken or waited for.
+    """Return the reasons why a run could not stop the member now, without locking or waiting.
 
-    Empty when it would be. For check mode.
+    Used in check mode.
     """
     state = adapter.load()
     if state.down(name):
@@ -128,27 +128,27 @@ def foresee(adapter: Adapter, lock: Lock, name: str) -> list[str]:
     try:
         holder = lock.look()
     except Failed as error:
-        return [*reasons, f"the cluster's lock in etcd can't be asked for: {error}"]
-    return [*reasons, f"another controller is at work: {holder}"] if holder else reasons
+        return [*reasons, f"cannot access the cluster lock in etcd: {error}"]
+    return [*reasons, f"another controller is active: {holder}"] if holder else reasons
 
 
 def settle(adapter: Adapter, name: str, before: State | None, seconds: float, clock: Clock = REAL) -> None:
-    """Wait until the member is back in sync, or in sync at all. Raises Failed with what it lacks."""
-    lacks = until(lambda: adapter.load().missing(name, before), seconds, 1, clock)
-    if lacks:
-        raise Failed(f"{name} is not back in sync after {seconds:g} s: {'; '.join(lacks)}")
+    """Wait until the member is in sync (again, if `before` is set). Raises Failed with the reasons why it is not."""
+    pending = until(lambda: adapter.load().missing(name, before), seconds, 1, clock)
+    if pending:
+        raise Failed(f"{name} is not back in sync after {seconds:g} s: {'; '.join(pending)}")
 
 
 def turn(adapter: Adapter, lock: Lock, name: str, clock: Clock = REAL) -> None:
-    """Take the lock. The leader lets the other members of its run go first, so that it moves once.
+    """Acquire the lock. The leader waits for the other members of its run, so that leadership moves only once.
 
-    Raises Failed, with the holder, when another controller does not let go.
+    Raises Failed, naming the holder, if another controller does not release the lock.
     """
     lock.announce()
-    begin = clock.now()
+    start = clock.now()
     foreign_since: float | None = None
     while True:
-        early = clock.now() - begin < COURTESY
+        early = clock.now() - start < COURTESY
         if (early or (not adapter.leaders and lock.others())) and adapter.load().leads(name):
             clock.sleep(1)
             continue
@@ -160,32 +160,35 @@ def turn(adapter: Adapter, lock: Lock, name: str, clock: Clock = REAL) -> None:
         elif foreign_since is None:
             foreign_since = clock.now()
         elif clock.now() - foreign_since > lock.patience:
-            raise Refused(name, [f"another controller is at work: {holder}"])
+            raise Refused(name, [f"another controller is active: {holder}"])
         clock.sleep(1)
 
 
 def hand_over(adapter: Adapter, lock: Lock, name: str, state: State, clock: Clock = REAL) -> tuple[State, str]:
-    """Move the lead away from the member, when it has it and there is somebody to take it.
+    """Move the leadership away from the member, if it is the leader and there is a candidate.
 
-    Returns the state afterwards, in which it may stop, and the successor (empty when nothing was moved).
+    Returns the resulting state, in which the member can be stopped, and the new leader (empty if there was no change).
     """
     successor = state.successor(name) if state.leads(name) else ""
     if not successor:
         return state, ""
     adapter.hand_over(name, successor)
-    end = clock.now() + HAND_OVER
+    deadline = clock.now() + HAND_OVER
     while adapter.load().leads(name):
-        if clock.now() >= end:
-            raise Failed(f"{name} still leads {HAND_OVER} s after {successor} was asked to")
+        if clock.now() >= deadline:
+            raise Failed(f"{name} is still the leader {HAND_OVER} s after the switchover to {successor} was requested")
         clock.sleep(0.5)
-    settle(adapter, name, state, HAND_OVER, clock)  # a former leader starts anew, and is down until then
+    settle(adapter, name, state, HAND_OVER, clock)  # the old leader restarts, and is down until then
     return ask(adapter, lock, name, clock), successor
 
 
 @dataclass(frozen=True)
 class Stop:
-    """How a member is stopped: whether the cluster feels it (`leader`: a leader hands over first), whether it comes
-    back, and seconds until it must be in sync."""
+    """A request to stop a member.
+
+    leader: whether the stop affects the cluster, so that a leader must switch over first. returns: whether the member
+    will come back. timeout: seconds until it must be in sync.
+    """
 
     name: str
     leader: bool = True
@@ -194,10 +197,10 @@ class Stop:
 
 
 def stop(adapter: Adapter, lock: Lock, wish: Stop, act: Callable[[], None], clock: Clock = REAL) -> str:
-    """Carry out act, which stops the member, when the cluster can spare it.
+    """Call `act`, which stops the member, once the cluster can tolerate losing it.
 
-    A member that is down already needs neither permission nor a turn. Returns the member that took the lead over,
-    empty when none had to. Raises Refused (nothing was done) or Failed.
+    A member that is already down needs neither the check nor the lock. Returns the new leader, or an empty string if
+    there was no switchover. Raises Refused (nothing was changed) or Failed.
     """
     if adapter.load().down(wish.name):
         with lock.starting() if wish.returns else nullcontext():
@@ -209,7 +212,7 @@ def stop(adapter: Adapter, lock: Lock, wish: Stop, act: Callable[[], None], cloc
             turn(adapter, lock, wish.name, clock)
         except Refused:
             raise
-        except Failed as error:  # a full etcd takes no lock: say that it is full too
+        except Failed as error:  # a full etcd cannot store the lock, so also report that it is full
             raise Refused(wish.name, [*adapter.load().reasons(wish.name), str(error)]) from error
         state = ask(adapter, lock, wish.name, clock, wish.timeout)
         if wish.leader:

@@ -1,9 +1,9 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""How a module is told about the guard of a cluster, and the adapter and the lock that follow from it.
+"""The `guard` module option, and the adapter and lock built from it.
 
-The options are documented in the fragment `guard`.
+The options are documented in the `guard` doc fragment.
 """
 
 from __future__ import annotations
@@ -22,46 +22,48 @@ if TYPE_CHECKING:
 OPTION = guard_spec.OPTION
 
 
-def etcd(given: Mapping[str, Any]) -> Client:
-    """Make a client of the etcd that has the lock."""
-    return connected(given["lock"], given["lock"]["endpoints"])
+def etcd(options: Mapping[str, Any]) -> Client:
+    """Create a client for the etcd cluster that stores the lock."""
+    return connected(options["lock"], options["lock"]["endpoints"])
 
 
-def lock(given: Mapping[str, Any]) -> Lock:
-    """Make the lock."""
-    if not given["lock"]:
+def lock(options: Mapping[str, Any]) -> Lock:
+    """Create the lock."""
+    if not options["lock"]:
         return Unlocked()
-    return Lock(etcd(given), etcd(given), given["lock"]["prefix"], given["controller"], given["name"])
+    return Lock(etcd(options), etcd(options), options["lock"]["prefix"], options["controller"], options["name"])
 
 
-def adapter(given: Mapping[str, Any]) -> guard.Adapter:
-    """Make the adapter of the kind. Raises Failed when no service has brought it."""
-    kind = given["kind"]
-    if kind == "etcd" and given["servers"]:  # as the control planes of Kubernetes were told of before
+def adapter(options: Mapping[str, Any]) -> guard.Adapter:
+    """Create the adapter for the guard's kind. Raises Failed if no service provides one."""
+    kind = options["kind"]
+    if kind == "etcd" and options["servers"]:  # legacy form of the guard for Kubernetes control planes
         kind = "kubernetes"
     if kind == "replicas":
-        return replicas.made(given)
+        return replicas.made(options)
     if kind not in guards.KINDS:
-        raise Failed(f"guard.kind: '{kind}' is none of {', '.join(sorted(('replicas', *guards.KINDS)))}")
-    made: guard.Adapter = guards.get(kind)(given)
-    return made
+        raise Failed(f"guard.kind: '{kind}' is not one of {', '.join(sorted(('replicas', *guards.KINDS)))}")
+    instance: guard.Adapter = guards.get(kind)(options)
+    return instance
 
 
-def overdue(given: Mapping[str, Any] | None) -> dict[str, str]:
-    """Return the effects that a member still owes to what no file tells."""
-    made = adapter(given) if given else None
-    return made.overdue(given["name"]) if given and isinstance(made, guard.Owed) else {}
+def overdue(options: Mapping[str, Any] | None) -> dict[str, str]:
+    """Return the member's pending effects that no file change indicates."""
+    instance = adapter(options) if options else None
+    return instance.overdue(options["name"]) if options and isinstance(instance, guard.Owed) else {}
 
 
-def foresee(module: AnsibleModule, given: Mapping[str, Any] | None, name: str = "") -> list[str]:
-    """Warn, in check mode, when the guard would refuse to stop the member as things are. Returns the reasons.
+def foresee(module: AnsibleModule, options: Mapping[str, Any] | None, name: str = "") -> list[str]:
+    """Warn in check mode if the guard would refuse to stop the member now, and return the reasons.
 
-    given: the option, or None for a service without guard. name: another member than the option's own.
+    options: the `guard` option, or None for an unguarded service. name: a member other than the one in the option.
     """
-    if not given:
+    if not options:
         return []
-    given = {**given, "name": name or given["name"]}
-    reasons = guard.foresee(adapter(given), lock(given), given["name"])
+    options = {**options, "name": name or options["name"]}
+    reasons = guard.foresee(adapter(options), lock(options), options["name"])
     if reasons:
-        module.warn(f"a run would be refused: {given['kind']}: {given['name']} may not stop now: {'; '.join(reasons)}")
+        module.warn(
+            f"a run would be refused: {options['kind']}: {options['name']} cannot be stopped now: {'; '.join(reasons)}"
+        )
     return reasons

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The argument specification of the option `guard`. It imports nothing, as a host compiles every import."""
+"""The argument spec of the `guard` option. It has no imports, because a host compiles every imported module."""
 
 from __future__ import annotations
 

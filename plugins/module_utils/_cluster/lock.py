@@ -1,15 +1,15 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""One member at a time, whoever asks: a lock in etcd that lives as long as the process that holds it.
+"""A lock in etcd that admits one member at a time across all controllers, and lasts as long as the holding process.
 
-Keys under the service's own prefix, bound to a lease that a thread renews: `waiting/<member>` for each that asks for
-its turn, `lock` for the one that has it, `starting/<member>` for each that was down and starts without one. A process
-that dies lets go when its lease runs out. `failed` stays: it names the last member that was stopped and did not come
-back as it should, and the run in which no other one gets a turn.
+The keys are under the service's prefix and bound to a lease that a thread renews: `waiting/<member>` for each queued
+member, `lock` for the holder, and `starting/<member>` for each member that was down and starts without the lock. If
+the process dies, its keys expire with the lease. `failed` persists: it names the last member that did not recover
+after a stop, and its run. No other member gets the lock in that run.
 
-An operation of many steps on many hosts (a restore) holds `lock` from its first step to its last: each step goes on
-with the lease of the one before (`join`), and renews it when it ends (`leave`).
+An operation with many steps on many hosts, such as a restore, holds `lock` from its first step to its last. Each step
+continues with the previous step's lease (`join`) and renews it at the end (`leave`).
 """
 
 from __future__ import annotations
@@ -33,13 +33,13 @@ from ansible_collections.holdfast.platform.plugins.module_utils._etcd.client imp
 )
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
 
-#: Seconds of the lease.
+#: Lease TTL in seconds.
 LEASE = 30
 
 
 @dataclass(frozen=True)
 class Holder:
-    """Who has the lock: the run that asked for it, the member that it is for, process and time (UTC) there."""
+    """The lock holder: the requesting run, the member, the process ID on that member, and the start time (UTC)."""
 
     controller: str
     host: str
@@ -47,20 +47,20 @@ class Holder:
     since: str
 
     def __str__(self) -> str:
-        """Tell it to a person."""
+        """Describe the holder for error messages."""
         run = self.controller or "an unknown controller"
-        return f"{run} holds the lock for {self.host} (process {self.pid} there) since {self.since}"
+        return f"{run} has held the lock for {self.host} (process {self.pid} on that host) since {self.since}"
 
 
 class Lock:
     """The lock of one cluster.
 
-    client reaches etcd, keeper does so for the thread that renews the lease; prefix ends with `/`. patience is how many
-    seconds another controller's lock is waited for: longer than a dead one can hold it.
+    client connects to etcd; keeper is the client of the thread that renews the lease. prefix ends with `/`. patience is
+    the timeout in seconds for another controller's lock, and is longer than a dead controller can hold it.
     """
 
     def __init__(self, client: Client, keeper: Client, prefix: str, controller: str, host: str) -> None:
-        """Keep how to reach etcd, and who asks."""
+        """Store the etcd clients and the identity of the requester."""
         self.client, self.keeper, self.prefix = client, keeper, prefix
         self.patience: float = LEASE + 10
         self.me = Holder(controller, host, os.getpid(), time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime()))
@@ -70,11 +70,11 @@ class Lock:
         self._stopping = False
 
     def __enter__(self) -> Lock:
-        """Nothing is asked for yet."""
+        """Enter the context without requesting the lock yet."""
         return self
 
     def __exit__(self, kind: object = None, *_: object) -> None:
-        """Let go of everything; a lease that can't be revoked runs out. What failed here would fail elsewhere, too."""
+        """Release all keys; a lease that cannot be revoked expires. Record a failed stop, since it would recur."""
         self._end.set()
         if kind and self._stopping:
             with contextlib.suppress(Failed):
@@ -86,15 +86,15 @@ class Lock:
             self._lease = ""
 
     def announce(self) -> None:
-        """Ask for a turn. Raises Failed when etcd can't be reached."""
+        """Queue for the lock. Raises Failed if etcd is unreachable."""
         try:
             self._tell("waiting")
         except Failed as error:
-            raise Failed(f"the cluster's lock in etcd can't be asked for: {error}") from error
+            raise Failed(f"cannot access the cluster lock in etcd: {error}") from error
 
     @contextlib.contextmanager
     def starting(self) -> Iterator[None]:
-        """Let the other members know that this one is on its way, if etcd can be told."""
+        """Notify the other members that this one is starting, if etcd is reachable."""
         try:
             with contextlib.suppress(Failed):
                 self._tell("starting")
@@ -103,7 +103,7 @@ class Lock:
             self.__exit__()
 
     def coming(self) -> list[str]:
-        """Name the other members that are on their way, if etcd can be asked."""
+        """Return the other members that are starting, if etcd is reachable."""
         with contextlib.suppress(Failed):
             return self._told("starting")
         return []
@@ -117,7 +117,7 @@ class Lock:
         self._keep(str(self.client.post("lease/grant", {"TTL": LEASE})["ID"]))
 
     def _keep(self, lease: str) -> None:
-        """Renew a lease from now on."""
+        """Start renewing a lease in the background."""
         self._end.set()
         self._lease, self._end, self._renewed = lease, threading.Event(), time.monotonic()
         threading.Thread(target=self._renew, args=(lease, self._end), daemon=True).start()
@@ -128,35 +128,35 @@ class Lock:
                 self._alive(self.keeper, lease)
 
     def _alive(self, client: Client, lease: str) -> bool:
-        """Renew a lease once; whether it had not run out."""
-        answer = client.post("lease/keepalive", {"ID": lease}).get("result", {})
-        if int(answer.get("TTL", 0)) <= 0:
+        """Renew a lease once, and return whether it was still valid."""
+        response = client.post("lease/keepalive", {"ID": lease}).get("result", {})
+        if int(response.get("TTL", 0)) <= 0:
             return False
         self._renewed = time.monotonic()
         return True
 
     def insist(self) -> None:
-        """The member stops now. Raise Failed when the lease may have run out: somebody else may have the lock."""
+        """Mark the member as stopping. Raises Failed if the lease may have expired: the lock may have a new holder."""
         if time.monotonic() - self._renewed > LEASE * 0.8:
-            raise Failed("the cluster's lock in etcd was lost: its lease could not be renewed")
+            raise Failed("the cluster lock in etcd was lost: its lease could not be renewed")
         self._stopping = True
 
     def others(self) -> list[str]:
-        """Name the other members for which a turn is asked."""
+        """Return the other members that are queued for the lock."""
         return self._told("waiting")
 
     def _told(self, what: str) -> list[str]:
-        """Name the other members that have told something."""
+        """Return the other members that have published this status."""
         start = f"{self.prefix}{what}/"
         body = {"key": text(start), "range_end": text(start[:-1] + chr(ord("/") + 1)), "keys_only": True}
-        found = self.client.post("kv/range", body).get("kvs", ())
-        names = (plain(item["key"]).removeprefix(start) for item in found)
+        entries = self.client.post("kv/range", body).get("kvs", ())
+        names = (plain(item["key"]).removeprefix(start) for item in entries)
         return sorted(name for name in names if name != self.me.host)
 
     def take(self) -> Holder | None:
-        """Take the lock; return who has it instead. A lease that ran out while waiting is asked for anew.
+        """Acquire the lock, or return its holder. A lease that expired while waiting is requested again.
 
-        Raises Failed when another member was stopped in this run, and did not come back as it should.
+        Raises Failed if another member was stopped in this run and did not recover.
         """
         try:
             holder = self._take()
@@ -167,13 +167,13 @@ class Lock:
             holder = self._take()
         failed = None if holder else self._read("failed")
         if failed and self.same_run(failed[0]) and failed[0].host != self.me.host:
-            raise Failed(f"{failed[0].host} had its turn before in this run, and failed: see what it says")
+            raise Failed(f"aborted because {failed[0].host} failed earlier in this run: see the error for that host")
         return holder
 
     def _take(self) -> Holder | None:
         key = text(f"{self.prefix}lock")
         put = {"key": key, "value": text(json.dumps(asdict(self.me))), "lease": self._lease}
-        answer = self.client.post(
+        response = self.client.post(
             "kv/txn",
             {
                 "compare": [{"key": key, "target": "CREATE", "result": "EQUAL", "create_revision": "0"}],
@@ -181,114 +181,114 @@ class Lock:
                 "failure": [{"request_range": {"key": key}}],
             },
         )
-        if answer.get("succeeded"):
+        if response.get("succeeded"):
             return None
-        found = answer["responses"][0]["response_range"]["kvs"][0]
-        # An answer that was lost lets the client ask again, and find what it has written itself.
-        return None if found.get("lease") == self._lease else _holder(found)
+        entry = response["responses"][0]["response_range"]["kvs"][0]
+        # After a lost response, the client retries and finds its own key.
+        return None if entry.get("lease") == self._lease else _holder(entry)
 
     def join(self, sleep: Callable[[float], None] = time.sleep) -> None:
-        """Take the lock for a run of several steps, or go on with it when this run has it already.
+        """Acquire the lock for a multi-step run, or continue with it if this run already holds it.
 
-        A dead run lets go when its lease runs out, which is waited for; a live one is seen by a lease that was renewed.
-        Raises Failed with who has the lock, or had it until now: what was looked at before is no longer true.
+        Waits for the lease of a dead run to expire; a renewed lease indicates a live run. Raises Failed if another run
+        holds the lock or has just released it, because earlier observations are then out of date.
         """
-        left: int | None = None
+        ttl: int | None = None
         while True:
-            found = self._read("lock")
-            if found is None:
-                if left is not None and left > 2:  # noqa: PLR2004 - seconds that looking twice may take
-                    raise Failed("another controller was at work until now; see what it did, and run this again")
+            current = self._read("lock")
+            if current is None:
+                if ttl is not None and ttl > 2:  # noqa: PLR2004 - seconds that two reads may take
+                    raise Failed("another controller was active until now; review its changes, then rerun")
                 self._grant()
                 if self._take() is None:
                     return
                 self.__exit__()
                 continue
-            holder, lease = found
+            holder, lease = current
             if self.same_run(holder):
                 if self._alive(self.client, lease):
                     self._keep(lease)
                     return
                 sleep(1)
                 continue
-            before, left = left, int(self.client.post("lease/timetolive", {"ID": lease}).get("TTL", 0))
-            if before is not None and left > before:
-                raise Failed(f"another controller is at work: {holder}. Was it killed? Its last step ends by itself")
+            previous_ttl, ttl = ttl, int(self.client.post("lease/timetolive", {"ID": lease}).get("TTL", 0))
+            if previous_ttl is not None and ttl > previous_ttl:
+                raise Failed(f"another controller is active: {holder}. If it was killed, its last step will finish")
             sleep(1)
 
     def leave(self) -> None:
-        """End a step: the next one of this run has as long as a lease to go on."""
+        """End a step. The next step of this run must start within one lease TTL."""
         self._end.set()
         with contextlib.suppress(Failed):
             self._alive(self.client, self._lease)
         self._lease = ""
 
     def release(self) -> None:
-        """Let go of what the steps of this run held."""
-        found = self._read("lock")
-        if found and self.same_run(found[0]):
-            end_lease(self.client, found[1])
+        """Release the lock that the steps of this run held."""
+        current = self._read("lock")
+        if current and self.same_run(current[0]):
+            end_lease(self.client, current[1])
 
     def look(self) -> Holder | None:
-        """See who has the lock, without asking for it. Raises Failed when etcd can't be reached."""
-        found = self._read("lock")
-        return found[0] if found else None
+        """Return the lock holder without acquiring the lock. Raises Failed if etcd is unreachable."""
+        current = self._read("lock")
+        return current[0] if current else None
 
     def _read(self, key: str) -> tuple[Holder, str] | None:
-        """Whom a key names (of the lock: who has it), and the lease that it is bound to."""
-        found = self.client.post("kv/range", {"key": text(f"{self.prefix}{key}")}).get("kvs", ())
-        return (_holder(found[0]), str(found[0].get("lease", "0"))) if found else None
+        """Return the holder stored in a key, and the lease that the key is bound to."""
+        entries = self.client.post("kv/range", {"key": text(f"{self.prefix}{key}")}).get("kvs", ())
+        return (_holder(entries[0]), str(entries[0].get("lease", "0"))) if entries else None
 
     def same_run(self, holder: Holder) -> bool:
-        """Tell whether the holder belongs to the same run, which ends by itself."""
+        """Return whether the holder belongs to this run, and so will release the lock by itself."""
         return bool(self.me.controller) and holder.controller == self.me.controller
 
 
 class Unlocked(Lock):
-    """No lock, for a service whose play gives one member after the other its turn."""
+    """A no-op lock, for a service whose play already processes one member at a time."""
 
     def __init__(self) -> None:
-        """Nobody is asked."""
+        """Initialize without an etcd client."""
         self.patience = 0
 
     def __exit__(self, *_: object) -> None:
-        """Nothing to let go of."""
+        """Do nothing: there is no lock to release."""
 
     def announce(self) -> None:
-        """Nobody else asks."""
+        """Do nothing: there is no queue."""
 
     @contextlib.contextmanager
     def starting(self) -> Iterator[None]:
-        """Nobody waits for it."""
+        """Do nothing: no other member is waiting."""
         yield
 
     def coming(self) -> list[str]:
-        """Nobody starts beside this one."""
+        """Return no members: none starts concurrently."""
         return []
 
     def insist(self) -> None:
-        """Nothing can be lost."""
+        """Do nothing: there is no lock to lose."""
 
     def leave(self) -> None:
-        """There is no lease to renew."""
+        """Do nothing: there is no lease to renew."""
 
     def release(self) -> None:
-        """There is no lease to end."""
+        """Do nothing: there is no lease to revoke."""
 
     def others(self) -> list[str]:
-        """Nobody waits."""
+        """Return no members: there is no queue."""
         return []
 
     def take(self) -> None:
-        """Go ahead."""
+        """Succeed immediately."""
 
     def look(self) -> None:
-        """Nobody has it."""
+        """Return None: there is no holder."""
 
 
-def _holder(found: dict[str, Any]) -> Holder:
-    """Read who has the lock out of its key."""
+def _holder(entry: dict[str, Any]) -> Holder:
+    """Parse the holder from a key-value entry."""
     try:
-        return Holder(**json.loads(plain(found["value"])))
+        return Holder(**json.loads(plain(entry["value"])))
     except (KeyError, TypeError, ValueError):
         return Holder("", "an unknown member", 0, "an unknown time")

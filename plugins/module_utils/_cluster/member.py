@@ -1,9 +1,9 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""One member of a service: what has to be done to its units, doing it, and waiting until it serves again.
+"""Plan and apply the changes to one member's systemd units, and wait until the member is ready.
 
-The decision (`plan`) is pure; `act` talks to systemd and to the member's own health endpoint.
+`plan` is a pure function. The functions that apply it call systemd and the member's health endpoint.
 """
 
 from __future__ import annotations
@@ -19,15 +19,17 @@ from dataclasses import dataclass
 from ansible_collections.holdfast.platform.plugins.module_utils._host.journal import last_words
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed, run
 
-#: Properties that name the units which start another one.
+#: Properties that list the units which start a unit.
 STARTERS = ("WantedBy", "RequiredBy", "TriggeredBy", "UpheldBy")
 STRENGTH = {"none": 0, "reload": 1, "restart": 2}
 
 
 @dataclass(frozen=True)
 class Unit:
-    """What systemd says of one unit (`systemctl show`): the values of LoadState, ActiveState, UnitFileState, Type,
-    RemainAfterExit and NeedDaemonReload, and the units that start it."""
+    """The state of one unit, from `systemctl show`.
+
+    Holds LoadState, ActiveState, UnitFileState, Type, RemainAfterExit, NeedDaemonReload and the units that start it.
+    """
 
     name: str
     load: str
@@ -40,19 +42,19 @@ class Unit:
 
     @property
     def forgotten(self) -> bool:
-        """Whether nothing would start it after a reboot: it can't be enabled, and no other unit wants it."""
+        """Whether the unit would not start after a reboot: it cannot be enabled, and no other unit wants it."""
         return self.enabled == "static" and self.kind != "oneshot" and not self.starters
 
     @property
     def runs(self) -> bool:
-        """Whether it does its work: active, on the way there, or a finished one-shot (a timer's service, say)."""
-        done = self.kind == "oneshot" and self.remains == "no" and self.active != "failed"
-        return self.active in ("active", "activating", "reloading") or done
+        """Whether the unit is active, is becoming active, or is a finished oneshot such as a timer's service."""
+        finished = self.kind == "oneshot" and self.remains == "no" and self.active != "failed"
+        return self.active in ("active", "activating", "reloading") or finished
 
 
 @dataclass(frozen=True)
 class Step:
-    """One thing to do: enable, start, restart, reload, stop or disable a unit."""
+    """One action on a unit: enable, start, restart, reload, stop or disable."""
 
     verb: str
     unit: str
@@ -60,9 +62,10 @@ class Step:
 
 @dataclass(frozen=True)
 class Ready:
-    """How the member itself tells that it serves: a GET that has to answer with one of statuses.
+    """A member's readiness probe: a GET request that must return one of `statuses`.
 
-    ca, certificate and key are files on the host; without ca the system's authorities count. user and password log in.
+    ca, certificate and key are files on the host; without ca, the system CAs are used. user and password are for
+    basic authentication.
     """
 
     url: str
@@ -75,16 +78,16 @@ class Ready:
 
 
 def plan(units: Sequence[Unit], effects: Mapping[str, str]) -> list[Step]:
-    """The steps that bring units to enabled and running, and make effects ({unit: reload or restart}) come true.
+    """Return the steps that enable and start the units and apply the effects ({unit: reload or restart}).
 
-    A unit that does not run yet is started, which makes any effect true. An effect may name a unit outside units
-    (a one-shot such as systemd-sysctl.service): it is carried out and nothing else. Raises Failed for an effect
-    that is neither reload nor restart.
+    Starting a stopped unit satisfies any effect. An effect may name a unit that is not in `units` (a oneshot such as
+    systemd-sysctl.service); only the effect is applied to it. Raises Failed for an effect that is neither reload nor
+    restart.
     """
     steps: list[Step] = []
-    wrong = {unit: effect for unit, effect in effects.items() if effect not in STRENGTH}
-    if wrong:
-        raise Failed(f"effects: {wrong} - an effect is one of {', '.join(STRENGTH)}")
+    invalid = {unit: effect for unit, effect in effects.items() if effect not in STRENGTH}
+    if invalid:
+        raise Failed(f"effects: {invalid} - an effect must be one of {', '.join(STRENGTH)}")
     for unit in units:
         if unit.enabled in ("disabled", "") and unit.load != "masked":
             steps.append(Step("enable", unit.name))
@@ -98,7 +101,7 @@ def plan(units: Sequence[Unit], effects: Mapping[str, str]) -> list[Step]:
 
 
 def plan_stop(units: Sequence[Unit]) -> list[Step]:
-    """The steps that bring units to stopped and disabled, the last one first. One that does not exist is done with."""
+    """Return the steps that stop and disable the units, in reverse order. Missing units are skipped."""
     steps: list[Step] = []
     for unit in reversed(units):
         if unit.active not in ("inactive", "failed", ""):
@@ -109,7 +112,7 @@ def plan_stop(units: Sequence[Unit]) -> list[Step]:
 
 
 def parse_units(names: Sequence[str], shown: str) -> list[Unit]:
-    """Units from what `systemctl show -p ...` printed: one block of key=value lines for each name, in their order."""
+    """Parse the output of `systemctl show -p ...`: one block of key=value lines per name, in the same order."""
     blocks = [dict(line.partition("=")[::2] for line in block.splitlines()) for block in shown.strip().split("\n\n")]
     return [
         Unit(
@@ -127,22 +130,22 @@ def parse_units(names: Sequence[str], shown: str) -> list[Unit]:
 
 
 def read_units(names: Sequence[str]) -> list[Unit]:
-    """Ask systemd. A unit that does not exist comes back with load `not-found`."""
+    """Query systemd. A unit that does not exist has the load state `not-found`."""
     if not names:
         return []
-    wanted = ("LoadState", "ActiveState", "UnitFileState", "Type", "RemainAfterExit", "NeedDaemonReload", *STARTERS)
-    return parse_units(names, run(["systemctl", "show", "-p", ",".join(wanted), "--", *names]).out)
+    properties = ("LoadState", "ActiveState", "UnitFileState", "Type", "RemainAfterExit", "NeedDaemonReload", *STARTERS)
+    return parse_units(names, run(["systemctl", "show", "-p", ",".join(properties), "--", *names]).out)
 
 
 def insist(units: Sequence[Unit]) -> None:
-    """Raise Failed for units that do not run. A start whose conditions are not met succeeds, and starts nothing."""
-    idle = [unit.name for unit in units if not unit.runs]
-    if idle:
-        raise Failed("\n".join(f"{name} was started and does not run: {last_words(name)}" for name in idle))
+    """Raise Failed if a unit is not running. With unmet conditions, a start succeeds but starts nothing."""
+    stopped = [unit.name for unit in units if not unit.runs]
+    if stopped:
+        raise Failed("\n".join(f"{name} was started but is not running: {last_words(name)}" for name in stopped))
 
 
 def opener(ready: Ready) -> urllib.request.OpenerDirector:
-    """What makes a readiness call: with the member's TLS settings, and by no proxy of the environment."""
+    """Build the opener for a readiness probe, with the member's TLS settings and without environment proxies."""
     direct = urllib.request.ProxyHandler({})
     if not ready.url.startswith("https:"):
         return urllib.request.build_opener(direct)
@@ -153,14 +156,14 @@ def opener(ready: Ready) -> urllib.request.OpenerDirector:
 
 
 def ask(ready: Ready, timeout: float = 5) -> str:
-    """One readiness call: empty when the member is ready, else the reason."""
+    """Run the readiness probe once. Returns an empty string if the member is ready, otherwise the reason."""
     try:
-        request = urllib.request.Request(ready.url)  # noqa: S310 - what the role names
+        request = urllib.request.Request(ready.url)  # noqa: S310 - the role supplies the URL
         if ready.user:
             pair = base64.b64encode(f"{ready.user}:{ready.password or ''}".encode()).decode()
             request.add_unredirected_header("Authorization", f"Basic {pair}")
-        with opener(ready).open(request, timeout=timeout) as answer:
-            status = answer.status
+        with opener(ready).open(request, timeout=timeout) as response:
+            status = response.status
     except urllib.error.HTTPError as error:
         status = error.code
         error.close()
@@ -170,28 +173,28 @@ def ask(ready: Ready, timeout: float = 5) -> str:
 
 
 def prepare(names: Sequence[str], *, enable: bool, changed: bool) -> tuple[list[Unit], list[Step]]:
-    """Enable units and bring systemd up to date, with one reload at most. Returns the units, and the steps done.
+    """Enable the units and reload systemd at most once. Returns the units and the steps performed.
 
-    changed: unit files may have changed, also of other units.
+    changed: whether unit files may have changed, including those of other units.
     """
     units = read_units(names)
-    done = [step for step in plan(units, {}) if step.verb == "enable"] if enable else []
-    if done:  # online, each unit would cost up to three reloads
-        run(["systemctl", "enable", "--", *(step.unit for step in done)], env={"SYSTEMD_OFFLINE": "1"})
-    if done or changed or any(unit.stale == "yes" for unit in units):
+    steps = [step for step in plan(units, {}) if step.verb == "enable"] if enable else []
+    if steps:  # online, each unit would cost up to three reloads
+        run(["systemctl", "enable", "--", *(step.unit for step in steps)], env={"SYSTEMD_OFFLINE": "1"})
+    if steps or changed or any(unit.stale == "yes" for unit in units):
         run(["systemctl", "daemon-reload"])
         units = read_units(names)
-    return units, done
+    return units, steps
 
 
 def carry_out(step: Step, timeout: float) -> None:
-    """Do one step. Raises Failed with the unit's last words."""
+    """Apply one step. Raises Failed with the unit's last log lines."""
     verb = ["reload-or-restart"] if step.verb == "reload" else [step.verb]
-    done = run(["systemctl", *verb, "--", step.unit], timeout=timeout, check=False)
-    if done.status and step.verb in ("restart", "reload") and read_units([step.unit])[0].load == "not-found":
-        # The bundle took the unit away; what still runs of it has to end.
-        done = run(["systemctl", "stop", "--", step.unit], timeout=timeout, check=False)
+    result = run(["systemctl", *verb, "--", step.unit], timeout=timeout, check=False)
+    if result.status and step.verb in ("restart", "reload") and read_units([step.unit])[0].load == "not-found":
+        # The bundle removed the unit, so stop its remaining processes.
+        result = run(["systemctl", "stop", "--", step.unit], timeout=timeout, check=False)
         if not read_units([step.unit])[0].runs:
             return
-    if done.status:
-        raise Failed(f"{step.unit}: {step.verb} failed: {done.err.strip()}\n{last_words(step.unit)}")
+    if result.status:
+        raise Failed(f"{step.unit}: {step.verb} failed: {result.err.strip()}\n{last_words(step.unit)}")

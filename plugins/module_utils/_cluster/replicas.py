@@ -1,8 +1,10 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The guard of services whose members are all alike: one may stop while all others serve, and a program of the service
-has nothing against it."""
+"""The guard for services with identical members.
+
+A member can be stopped while all others are ready and the service's check command reports no problems.
+"""
 
 from __future__ import annotations
 
@@ -16,68 +18,70 @@ from ansible_collections.holdfast.platform.plugins.module_utils._host.run import
 
 @dataclass(frozen=True)
 class State:
-    """One look: why each member does not serve, empty where it does; and what the service's program says."""
+    """Each member's probe error (empty if it is ready), and the problems that the check command reports."""
 
     answers: Mapping[str, str]
     objections: Sequence[str] = ()
 
     def down(self, name: str) -> bool:
-        """Tell whether the member does not serve."""
+        """Return whether the member is not ready."""
         return bool(self.answers[name])
 
     def leads(self, name: str) -> bool:  # noqa: ARG002 - the interface
-        """Nobody leads."""
+        """Return False: there is no leader."""
         return False
 
     def reasons(self, name: str) -> list[str]:
-        """Say which other members do not serve, and what the program has against it."""
-        silent = [f"{other} does not serve: {why}" for other, why in self.answers.items() if why and other != name]
-        return [*silent, *self.objections]
+        """Return the other members that are not ready, and the problems from the check command."""
+        not_ready = [
+            f"{other} is not ready: {error}" for other, error in self.answers.items() if error and other != name
+        ]
+        return [*not_ready, *self.objections]
 
     def successor(self, name: str) -> str:  # noqa: ARG002 - the interface
-        """Nobody has to take over."""
+        """Return an empty string: no switchover is needed."""
         return ""
 
     def missing(self, name: str, before: State | None) -> list[str]:  # noqa: ARG002 - the interface
-        """Say why the member does not serve, or what the program still misses."""
+        """Return why the member is not ready, or else the problems from the check command."""
         return [self.answers[name]] if self.answers[name] else list(self.objections)
 
 
 class Adapter:
-    """Asks every member; members maps their names to how each tells that it serves.
+    """Probes every member; `members` maps their names to readiness probes.
 
-    program: a command of the service, which prints a line for each reason why this member may not stop. It is asked
-    again after the member has started, until it is content.
+    program: the service's check command, which prints one line per reason why this member cannot be stopped. After
+    the member has started, the command is repeated until it prints nothing.
     """
 
     units: frozenset[str] = frozenset()
     leaders = False
 
     def __init__(self, members: Mapping[str, Ready], program: Sequence[str] = ()) -> None:
-        """Keep how to ask."""
+        """Store the probes and the check command."""
         self.members, self.program = dict(members), list(program)
 
     def load(self) -> State:
-        """Ask each member once."""
+        """Probe each member once."""
         return State({name: ask(ready) for name, ready in self.members.items()}, self._objections())
 
     def _objections(self) -> list[str]:
         if not self.program:
             return []
         try:
-            done = run(self.program, timeout=60, check=False)
+            result = run(self.program, timeout=60, check=False)
         except Failed as error:
             return [str(error)]
-        said = [line.strip() for line in done.out.splitlines() if line.strip()]
-        if done.status and not said:
-            return [f"{self.program[0]} ended with status {done.status}: {done.err.strip()[-300:]}"]
-        return said
+        lines = [line.strip() for line in result.out.splitlines() if line.strip()]
+        if result.status and not lines:
+            return [f"{self.program[0]} exited with status {result.status}: {result.err.strip()[-300:]}"]
+        return lines
 
     def hand_over(self, name: str, successor: str) -> None:
-        """Nothing to do: nobody leads."""
+        """Do nothing: there is no leader."""
 
 
-def made(given: Mapping[str, Any]) -> Adapter:
-    """Make it out of the option `guard`."""
-    files = {name: given["access"][name] for name in ("ca", "certificate", "key")}
-    return Adapter({name: Ready(url, **files) for name, url in given["members"].items()}, given["program"])
+def made(options: Mapping[str, Any]) -> Adapter:
+    """Create the adapter from the `guard` option."""
+    files = {name: options["access"][name] for name in ("ca", "certificate", "key")}
+    return Adapter({name: Ready(url, **files) for name, url in options["members"].items()}, options["program"])

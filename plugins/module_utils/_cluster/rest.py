@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A client of REST interfaces of a cluster's members: verified TLS, no proxy, errors that name member and reason."""
+"""A REST client for cluster members, with verified TLS, no proxy, and errors that name the member and the cause."""
 
 from __future__ import annotations
 
@@ -16,40 +16,40 @@ from collections.abc import Callable, Sequence
 from pathlib import Path
 from typing import Any
 
-#: Seconds for one request; a member answers from memory, so it either answers soon or is in trouble.
+#: Request timeout in seconds. Members respond from memory, so a slow response means that the member is unhealthy.
 REQUEST_TIMEOUT = 5
 
 
 class FailedError(Exception):
-    """A member answered, and the answer is no; `status` is the HTTP status, 0 when TLS failed."""
+    """A member returned an error; `status` is the HTTP status, or 0 if TLS failed."""
 
     def __init__(self, reason: str, status: int = 0) -> None:
-        """Take the reason and the status."""
+        """Store the reason and the status."""
         super().__init__(reason)
         self.status = status
 
 
 class AbsentError(Exception):
-    """Nothing answers there: refused, no route, no such name, silence."""
+    """The address is unreachable: connection refused, no route, unknown host name or timeout."""
 
 
 class LostError(AbsentError):
-    """The request went out, and no answer came: whether it was carried out is not known."""
+    """The request was sent but got no response, so it may or may not have been applied."""
 
 
 class UnavailableError(Exception):
-    """No member gave an answer. `absent` tells that nothing runs at any of the addresses."""
+    """No member responded successfully. `absent` is true if all addresses were unreachable."""
 
     def __init__(self, reasons: Sequence[str], *, absent: bool) -> None:
-        """Take the reason of each address."""
+        """Store the error for each address."""
         super().__init__("; ".join(reasons))
         self.absent = absent
 
 
 class Client:
-    """Talks to the REST interfaces of one cluster's members.
+    """A client for the REST APIs of one cluster's members.
 
-    ca_path, client_cert and client_key are files; username and password, when given, go with every request.
+    ca_path, client_cert and client_key are files. username and password, if set, are sent with every request.
     """
 
     def __init__(
@@ -62,11 +62,13 @@ class Client:
         client_cert: str | None = None,
         client_key: str | None = None,
     ) -> None:
-        """Keep how to connect; nothing is opened yet."""
+        """Store the connection settings without connecting."""
         self.urls = [url.rstrip("/") for url in urls]
-        wrong = [url for url in self.urls if not url.startswith("https://")]
-        if wrong or not self.urls:
-            raise ValueError(f"urls: {', '.join(wrong) or 'empty'}: give https://<address>:<port> of each member")
+        invalid = [url for url in self.urls if not url.startswith("https://")]
+        if invalid or not self.urls:
+            raise ValueError(
+                f"urls: {', '.join(invalid) or 'empty'}: expected https://<address>:<port> for each member"
+            )
         self._files = [path for path in (ca_path, client_cert, client_key) if path]
         self._ca_path, self._client_cert, self._client_key = ca_path, client_cert, client_key
         self._headers = {"Accept": "application/json"}
@@ -75,12 +77,12 @@ class Client:
             self._headers["Authorization"] = f"Basic {pair}"
         self._opener: urllib.request.OpenerDirector | None = None
 
-    def explain(self, status: int, text: str, method: str) -> str:  # noqa: ARG002 - for services that say more
-        """Say in words what a status other than success means. text: the answer, or its beginning."""
+    def explain(self, status: int, text: str, method: str) -> str:  # noqa: ARG002 - subclasses add detail
+        """Describe an HTTP error status. text: the response body, possibly truncated."""
         return f"HTTP {status}: {text[:500] or 'no reason given'}"
 
     def _context(self) -> ssl.SSLContext:
-        """Whom to trust, and what to show. Raises FileNotFoundError on a fresh host, which has no certificates yet."""
+        """Build the TLS context. Raises FileNotFoundError on a new host, which has no certificates yet."""
         missing = [path for path in self._files if not Path(path).exists()]
         if missing:
             raise FileNotFoundError(f"{missing[0]} does not exist on this host")
@@ -92,7 +94,7 @@ class Client:
     def _connect(self) -> urllib.request.OpenerDirector:
         """Build the opener once its files exist."""
         if self._opener is None:
-            # A proxy of the environment has no business between members of a cluster.
+            # Traffic between cluster members must not use an environment proxy.
             self._opener = urllib.request.build_opener(
                 urllib.request.ProxyHandler({}), urllib.request.HTTPSHandler(context=self._context())
             )
@@ -101,19 +103,19 @@ class Client:
     def request(
         self, url: str, path: str, *, method: str = "GET", body: object = None, timeout: float = REQUEST_TIMEOUT
     ) -> Any:
-        """Send one request to one member and return the decoded answer; timeout is in seconds.
+        """Send one request to one member and return the decoded response; timeout is in seconds.
 
-        Raises AbsentError when nothing answers (LostError when the request may have arrived), FailedError when the
-        answer is not a success or can't be trusted; all name the address.
+        Raises UnreachableError if there is no response (ResponseLostError if the request may have arrived), and
+        FailedError if the response is an error or cannot be trusted. All errors include the address.
         """
         data = None if body is None else json.dumps(body).encode()
         headers = self._headers if data is None else {**self._headers, "Content-Type": "application/json"}
         request = urllib.request.Request(url + path, data=data, headers=headers, method=method)  # noqa: S310
         try:
-            with self._connect().open(request, timeout=timeout) as answer:
-                if method == "POST" and answer.headers.get_content_type() != "application/json":
-                    return answer.read().decode(errors="replace")  # Patroni's `restarted successfully`, say
-                return json.loads(answer.read() or b"null")
+            with self._connect().open(request, timeout=timeout) as response:
+                if method == "POST" and response.headers.get_content_type() != "application/json":
+                    return response.read().decode(errors="replace")  # such as Patroni's `restarted successfully`
+                return json.loads(response.read() or b"null")
         except urllib.error.HTTPError as error:
             with error:
                 text = error.read(4000).decode(errors="replace").strip()
@@ -123,12 +125,12 @@ class Client:
             if isinstance(error, ssl.SSLError) or isinstance(reason, ssl.SSLError):
                 raise FailedError(f"{url}: TLS: {reason}") from error
             raise AbsentError(f"{url}: {reason}") from error
-        except FileNotFoundError as error:  # a certificate of ours
+        except FileNotFoundError as error:  # a local certificate file
             raise AbsentError(f"{url}: {error}") from error
         except (OSError, http.client.HTTPException) as error:
             raise LostError(f"{url}: {error or 'timed out'}") from error
         except ValueError as error:
-            raise FailedError(f"{url}: the answer to {method} {path} is not JSON: {error}") from error
+            raise FailedError(f"{url}: the response to {method} {path} is not JSON: {error}") from error
 
     def first(
         self,
@@ -138,10 +140,10 @@ class Client:
         timeout: float = REQUEST_TIMEOUT,
         sleep: Callable[[float], None] = time.sleep,
     ) -> tuple[str, Any]:
-        """GET from the members in turn; return the first that answers, and its answer.
+        """Send a GET request to each member in turn; return the first member that responds, and its response.
 
-        patience: seconds for which a cluster that gives no answer is asked again; timeout: for each request. Raises
-        UnavailableError after that.
+        patience: seconds to keep retrying an unresponsive cluster, after which UnavailableError is raised. timeout:
+        seconds for each request.
         """
         deadline = time.monotonic() + patience
         while True:

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What can fail is tried before anything stops, and all that stands in the way is told at once."""
+"""Preflight checks: run all checks before anything is stopped, and report all problems at once."""
 
 from __future__ import annotations
 
@@ -13,23 +13,23 @@ from ansible_collections.holdfast.platform.plugins.module_utils._host.run import
 
 
 class Hindered(Failed):
-    """Something would fail on the way; nothing was done. `reasons` has all that was found."""
+    """A preflight check failed; nothing was changed. `reasons` lists all problems."""
 
     def __init__(self, wish: str, reasons: list[str]) -> None:
-        """Take what was wished for (`restore of redis`) and why it can't be."""
+        """Build the message from the operation (`restore of redis`) and the reasons why it cannot run."""
         super().__init__(f"{wish}: nothing was changed, because {'; and '.join(reasons)}")
         self.reasons = reasons
 
 
 def insist(wish: str, *questions: Callable[[], Iterable[str]]) -> None:
-    """Ask all questions, each of which returns its reasons against the wish. One that fails is a reason itself.
+    """Run all checks, each of which returns its problems. An error in a check counts as a problem.
 
-    Raises Hindered with all of the reasons.
+    Raises PreflightError with all problems.
     """
     reasons: list[str] = []
-    for question in questions:
+    for check in questions:
         try:
-            reasons += question()
+            reasons += check()
         except Failed as error:
             reasons.append(str(error))
     if reasons:
@@ -37,12 +37,12 @@ def insist(wish: str, *questions: Callable[[], Iterable[str]]) -> None:
 
 
 def room(directory: Path, needed: int) -> list[str]:
-    """Say whether `needed` bytes fit below a directory, which need not exist yet."""
-    there = _existing(directory)
-    free = shutil.disk_usage(there).free
+    """Return a problem if `needed` bytes do not fit in a directory, which need not exist yet."""
+    existing = _existing(directory)
+    free = shutil.disk_usage(existing).free
     if free >= needed:
         return []
-    return [f"{directory} needs {needed // 2**20 + 1} MiB, and {there} has {free // 2**20} MiB free"]
+    return [f"{directory} needs {needed // 2**20 + 1} MiB, but {existing} has {free // 2**20} MiB free"]
 
 
 def _existing(directory: Path) -> Path:

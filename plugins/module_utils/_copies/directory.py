@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A directory that is what a copy holds."""
+"""Restore a directory from a backup."""
 
 from __future__ import annotations
 
@@ -22,24 +22,26 @@ from ansible_collections.holdfast.platform.plugins.module_utils._host.run import
 
 
 def bring_back(settings: Settings, copy: Copy, directory: Path, unit: str = "") -> str:
-    """Put a copy in the place of a directory, whole or not at all. Returns where that is now what it held, if anything.
+    """Replace a directory with a backup, all or nothing. Returns the new path of its previous contents, if any.
 
-    unit: who works there; it is down while the two change places, and started then.
-    Raises BackupError, also for a place that can't be replaced, or where somebody else could lay a link for root.
+    unit: the unit that uses the directory. It is stopped during the swap and started afterwards.
+    Raises BackupError, also if the directory cannot be replaced or another user could plant a symlink for root.
     """
     if directory.is_symlink() or directory.is_mount():
-        raise BackupError(f"{directory} is a link or a disk of its own; name a directory in it")
-    above = directory.parent.stat()
-    if above.st_uid or above.st_mode & (stat.S_IWGRP | stat.S_IWOTH):
-        raise BackupError(f"{directory.parent} is not root's alone; name the highest directory that is not")
-    place = directory.with_name(f"{directory.name}.fetched")
-    shutil.rmtree(place, ignore_errors=True)
-    fetch(settings, copy, place)
-    (place / MANIFEST).unlink()
+        raise BackupError(f"{directory} is a symlink or a mount point; specify a directory inside it")
+    parent = directory.parent.stat()
+    if parent.st_uid or parent.st_mode & (stat.S_IWGRP | stat.S_IWOTH):
+        raise BackupError(
+            f"{directory.parent} is writable by users other than root; specify the topmost directory they can write to"
+        )
+    staging = directory.with_name(f"{directory.name}.fetched")
+    shutil.rmtree(staging, ignore_errors=True)
+    fetch(settings, copy, staging)
+    (staging / MANIFEST).unlink()
     if unit:
         run(["systemctl", "stop", "--", unit])
     try:
-        return _exchange(place, directory)
+        return _exchange(staging, directory)
     finally:
         if unit:
             run(["systemctl", "start", "--", unit])
@@ -49,9 +51,9 @@ def _exchange(place: Path, directory: Path) -> str:
     if not directory.exists():
         place.rename(directory)
         return ""
-    was = directory.stat()
-    os.chown(place, was.st_uid, was.st_gid)
-    place.chmod(stat.S_IMODE(was.st_mode))
+    previous = directory.stat()
+    os.chown(place, previous.st_uid, previous.st_gid)
+    place.chmod(stat.S_IMODE(previous.st_mode))
     kept = directory.with_name(f"{directory.name}.before-{time.strftime('%Y%m%dT%H%M%SZ', time.gmtime())}")
     directory.rename(kept)
     place.rename(directory)

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What one backup repository holds, for `backup list`."""
+"""The contents of one backup repository, for `backup list`."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ from ansible_collections.holdfast.platform.plugins.module_utils._copies import r
 
 @dataclass(frozen=True)
 class Backup:
-    """One backup. time: seconds since 1970."""
+    """One backup. time: Unix time."""
 
     id: str
     time: float
@@ -24,7 +24,7 @@ class Backup:
 
 @dataclass(frozen=True)
 class Repository:
-    """One repository of one cluster. window: between which times any point can be restored, where WAL is archived."""
+    """One repository of one cluster. window: the point-in-time recovery range, if WAL is archived."""
 
     name: str
     cluster: str = ""
@@ -47,7 +47,7 @@ def restic_cluster(service: str) -> str:
 
 
 def of_restic(service: str) -> list[Repository]:
-    """List the repositories that a service has on this host. Raises BackupError."""
+    """List a service's repositories as configured on this host. Raises BackupError."""
     path = _settings(service)
     if not path.exists():
         return []
@@ -56,7 +56,9 @@ def of_restic(service: str) -> list[Repository]:
     def read(name: str) -> Repository:
         try:
             return Repository(
-                name, settings.cluster, [Backup(one.id[:8], one.time) for one in restic.copies(settings, name)]
+                name,
+                settings.cluster,
+                [Backup(snapshot.id[:8], snapshot.time) for snapshot in restic.copies(settings, name)],
             )
         except restic.BackupError as error:
             return Repository(name, settings.cluster, error=str(error))

@@ -1,12 +1,12 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Copies of a service's data in restic repositories: made by a program of the service, encrypted on the host.
+"""Back up a service's data to restic repositories. A service script produces the data, which is encrypted on the host.
 
-This file is two things: what the module `restic` works with, and, laid down on a member by the role of a service, the
-program that a timer starts there. So it needs nothing but the standard library, of this collection neither.
+This file is both the library of the `restic` module and the script that a service's role installs on a member for its
+backup timer. It must therefore import only the standard library, and nothing from this collection.
 
-A service gives one JSON file (readable by root alone), whose keys are the fields of Settings.
+A service provides one JSON file, readable only by root, whose keys are the fields of Settings.
 """
 
 from __future__ import annotations
@@ -28,25 +28,28 @@ from datetime import datetime, timezone
 from pathlib import Path
 from typing import Any
 
-NOT_MY_TURN = 75  # what a service's program ends with when another member makes the copy (EX_TEMPFAIL)
+NOT_MY_TURN = 75  # exit status of a service's script when another member takes the backup (EX_TEMPFAIL)
 NO_REPOSITORY = 10  # restic's exit status (https://restic.readthedocs.io/en/stable/075_scripting.html#exit-codes)
 MANIFEST = "manifest.json"
 TIMERS = Path("/etc/systemd/system")
-# Copies that a person or an upgrade asked for are the way back from what comes next: they count days, not hours.
+# Manual and pre-upgrade backups are rollback points for the next change, so they are kept for days instead of hours.
 DEMANDED = "on-demand"
 DEMANDED_DAYS = 14
 
 
 class BackupError(Exception):
-    """A copy could not be made, found or read; the text says which, where and why."""
+    """A backup could not be created, found or read. The message names the backup, the repository and the cause."""
 
 
 @dataclass(frozen=True)
 class Settings:
-    """What a service declares: its name and its cluster's, produce (the program that writes a copy into the directory
-    which is its last argument, prints its figures as JSON, and may end with NOT_MY_TURN) with its environment, the
-    repositories' URLs by name, the files with passphrase and SSH settings, how many copies are kept, and the seconds
-    between two copies."""
+    """A service's backup settings.
+
+    produce is the script that writes the data into the directory passed as its last argument, prints its statistics
+    as JSON, and may exit with NOT_MY_TURN; environment is its environment. repositories maps names to URLs.
+    password_file and ssh_config hold the passphrase and the SSH settings. every is the backup interval in seconds,
+    and keep is the retention policy.
+    """
 
     service: str
     cluster: str
@@ -61,13 +64,13 @@ class Settings:
 
     @property
     def home(self) -> Path:
-        """Where the service's newest copy and the outcome of the last round are."""
+        """The directory with the service's latest backup data and the result of the last run."""
         return Path(self.state, self.service)
 
 
 @dataclass(frozen=True)
 class Copy:
-    """One copy: where, restic's id of it, and the time it was made, in seconds since 1970."""
+    """One backup: its repository, its restic snapshot ID and its creation time (Unix time)."""
 
     repository: str
     id: str
@@ -75,7 +78,7 @@ class Copy:
 
     @classmethod
     def of(cls, chosen: Mapping[str, Any]) -> Copy:
-        """A copy as the module `restic` returned it."""
+        """Create a snapshot from the result of the `restic` module."""
         return cls(chosen["repository"], chosen["id"], float(chosen["time"]))
 
     def __str__(self) -> str:
@@ -83,38 +86,38 @@ class Copy:
 
 
 def spell(seconds: float) -> str:
-    """A time for people and for metrics alike: ISO 8601 in UTC."""
+    """Format a time as ISO 8601 in UTC, for both messages and metrics."""
     return datetime.fromtimestamp(seconds, timezone.utc).strftime("%Y-%m-%dT%H:%M:%SZ")
 
 
 def when(text: str) -> float:
-    """Seconds since 1970 of an ISO 8601 time; without an offset it is UTC. Raises BackupError."""
-    cut = re.sub(r"(\.\d{6})\d+", r"\1", text.strip()).replace("Z", "+00:00")  # restic counts nanoseconds
+    """Convert an ISO 8601 time to Unix time, assuming UTC if it has no offset. Raises BackupError."""
+    normalized = re.sub(r"(\.\d{6})\d+", r"\1", text.strip()).replace("Z", "+00:00")  # restic reports nanoseconds
     try:
-        found = datetime.fromisoformat(cut)
+        parsed = datetime.fromisoformat(normalized)
     except ValueError:
-        raise BackupError(f"{text!r} is no time; give one such as 2026-11-21T10:00:00Z") from None
-    return (found if found.tzinfo else found.replace(tzinfo=timezone.utc)).timestamp()
+        raise BackupError(f"{text!r} is not a valid time; use a format such as 2026-11-21T10:00:00Z") from None
+    return (parsed if parsed.tzinfo else parsed.replace(tzinfo=timezone.utc)).timestamp()
 
 
 def choose(copies: Sequence[Copy], wanted: str = "") -> Copy:
-    """The copy that wanted asks for: empty the newest, a time the newest before it, else the id of one.
+    """Select a backup: the latest if the selector is empty, the latest before it if it is a time, otherwise by ID.
 
-    Raises BackupError when there is none.
+    Raises BackupError if no backup matches.
     """
     ordered = sorted(copies, key=lambda copy: copy.time)
     if not ordered:
-        raise BackupError("there is no copy in any repository that answers")
+        raise BackupError("no reachable repository has a backup")
     if not wanted:
         return ordered[-1]
-    named = [copy for copy in ordered if re.fullmatch(r"[0-9a-f]{8,64}", wanted) and copy.id.startswith(wanted)]
-    if named:
-        return named[-1]
+    matching = [copy for copy in ordered if re.fullmatch(r"[0-9a-f]{8,64}", wanted) and copy.id.startswith(wanted)]
+    if matching:
+        return matching[-1]
     if re.fullmatch(r"[0-9a-f]{8,64}", wanted):
-        raise BackupError(f"no repository that answers has a copy {wanted}; the newest is {ordered[-1]}")
+        raise BackupError(f"no reachable repository has backup {wanted}; the latest is {ordered[-1]}")
     before = [copy for copy in ordered if copy.time <= when(wanted)]
     if not before:
-        raise BackupError(f"no copy is older than {wanted}; the oldest is {ordered[0]}")
+        raise BackupError(f"no backup is older than {wanted}; the oldest is {ordered[0]}")
     return before[-1]
 
 
@@ -127,42 +130,42 @@ def interval(settings: Settings, last: float) -> float:
         output = subprocess.run(argv, capture_output=True, text=True, timeout=30, check=True).stdout
     except (OSError, subprocess.SubprocessError):
         return settings.every
-    found = re.search(r"(\d{4}-\d\d-\d\d \d\d:\d\d:\d\d) UTC", output.partition("Next elapse")[2])
-    return max(settings.every, when(found[1]) - last if found else 0)
+    match = re.search(r"(\d{4}-\d\d-\d\d \d\d:\d\d:\d\d) UTC", output.partition("Next elapse")[2])
+    return max(settings.every, when(match[1]) - last if match else 0)
 
 
 def judge(
     settings: Settings, copies: Mapping[str, Sequence[Copy] | str], *, since: float, now: float, grace: float = 1.5
 ) -> list[str]:
-    """What is wrong with the copies of a service, in words.
+    """Return the problems with a service's backups.
 
-    copies holds those of each repository, or why it can't be read. since is the time when backups were configured: the
-    first copy may take as long as any other.
+    copies maps each repository to its backups or its read error. since is the time when backups were configured: the
+    first backup gets as much time as any other.
     """
     problems = []
     for name in settings.repositories:
-        found = copies.get(name, "it was not asked")
-        if isinstance(found, str):
-            problems.append(f"repository {name}: {found}")
+        listing = copies.get(name, "it was not checked")
+        if isinstance(listing, str):
+            problems.append(f"repository {name}: {listing}")
             continue
-        newest = max((copy.time for copy in found), default=0.0)
-        last = max(newest, since)
+        latest = max((snapshot.time for snapshot in listing), default=0.0)
+        last = max(latest, since)
         due = interval(settings, last)
         if now - last > due + (grace - 1) * settings.every:
-            age = f"the newest copy is {(now - newest) / 3600:.1f} h old" if newest else "there is no copy"
-            problems.append(f"repository {name}: {age}, and every {due / 3600:.3g} h one is due")
+            age = f"the latest backup is {(now - latest) / 3600:.1f} h old" if latest else "there is no backup"
+            problems.append(f"repository {name}: {age}, but one is due every {due / 3600:.3g} h")
     return problems
 
 
 def metrics(settings: Settings, outcome: Mapping[str, Mapping[str, Any]], size: int) -> str:
-    """The outcome of a round in the text format of Prometheus.
+    """Format the result of a backup run in the Prometheus text format.
 
-    The exporter drops values whose name has another explanation in another file: PostgreSQL shares three of them.
+    The exporter drops a metric whose HELP text differs between files. Three of these are shared with PostgreSQL.
     """
     results = [
         (f'service="{settings.service}",repository="{name}"', result) for name, result in sorted(outcome.items())
     ]
-    figures: dict[tuple[str, str], list[tuple[str, Any]]] = {
+    series: dict[tuple[str, str], list[tuple[str, Any]]] = {
         ("success", "Whether the newest attempt worked"): [(key, int(not one["error"])) for key, one in results],
         ("time_seconds", "When the newest attempt began"): [(key, f"{one['time']:.0f}") for key, one in results],
         ("duration_seconds", "How long it took"): [(key, one["seconds"]) for key, one in results],
@@ -172,7 +175,7 @@ def metrics(settings: Settings, outcome: Mapping[str, Mapping[str, Any]], size: 
         ("bytes", "Size of the newest copy"): [(f'service="{settings.service}"', size)],
     }
     lines = []
-    for (name, text), values in figures.items():
+    for (name, text), values in series.items():
         lines += [f"# HELP holdfast_backup_{name} {text}.", f"# TYPE holdfast_backup_{name} gauge"]
         lines += [f"holdfast_backup_{name}{{{labels}}} {value}" for labels, value in values]
     return "\n".join(lines) + "\n"
@@ -183,7 +186,7 @@ def load(path: str) -> Settings:
     try:
         return Settings(**json.loads(Path(path).read_text(encoding="utf-8")))
     except FileNotFoundError:
-        raise BackupError(f"{path} is not there: run the site first, which sets up copies before a cluster") from None
+        raise BackupError(f"{path} does not exist: deploy first, which configures backups before the cluster") from None
     except (OSError, ValueError, TypeError) as error:
         raise BackupError(f"{path}: {error}") from error
 
@@ -191,7 +194,7 @@ def load(path: str) -> Settings:
 def restic(
     settings: Settings, repository: str, *arguments: str, timeout: float = 1800
 ) -> subprocess.CompletedProcess[str]:
-    """Run restic on one repository. Passphrase and key are in files, never on a command line."""
+    """Run restic on one repository. The passphrase and the key are passed in files, never on the command line."""
     argv = [
         "restic", "--repo", settings.repositories[repository], "--password-file", settings.password_file,
         "--option", f"sftp.args=-F {settings.ssh_config}", "--cache-dir", "/var/cache/holdfast/restic",
@@ -204,119 +207,121 @@ def restic(
     except FileNotFoundError:
         raise BackupError("restic is not installed on this host") from None
     except subprocess.TimeoutExpired:
-        raise BackupError(f"repository {repository}: restic {arguments[0]} has no end after {timeout:g} s") from None
+        raise BackupError(f"repository {repository}: restic {arguments[0]} timed out after {timeout:g} s") from None
 
 
 def _insist(done: subprocess.CompletedProcess[str], what: str) -> str:
     if done.returncode:
-        said = done.stderr.strip()
-        with suppress(ValueError, IndexError, AttributeError):  # restic's last word is JSON, too
-            said = json.loads(said.splitlines()[-1]).get("message", said)
-        raise BackupError(f"{what} failed with status {done.returncode}: {' '.join(said.split())[-500:]}")
+        message = done.stderr.strip()
+        with suppress(ValueError, IndexError, AttributeError):  # restic's last error line is also JSON
+            message = json.loads(message.splitlines()[-1]).get("message", message)
+        raise BackupError(f"{what} failed with status {done.returncode}: {' '.join(message.split())[-500:]}")
     return done.stdout
 
 
 def named(settings: Settings, *, demanded: bool) -> tuple[str, ...]:
-    """How copies of the service are marked, and found again: restic takes the comma for `and`."""
+    """Return the arguments that tag and select the service's backups. restic treats the comma as `and`."""
     tags = f"{settings.service},{DEMANDED}" if demanded else settings.service
     return "--host", settings.cluster, "--tag", tags
 
 
 def copies(settings: Settings, repository: str, *, demanded: bool = False) -> list[Copy]:
-    """The copies of the service in one repository, or those on demand. Raises BackupError when it can't be read."""
+    """List the service's backups in one repository, or only the on-demand ones. Raises BackupError if unreadable."""
     selected = named(settings, demanded=demanded)
-    done = restic(settings, repository, "--no-lock", "snapshots", *selected, timeout=60)
-    if done.returncode == NO_REPOSITORY:
+    result = restic(settings, repository, "--no-lock", "snapshots", *selected, timeout=60)
+    if result.returncode == NO_REPOSITORY:
         return []
-    found = json.loads(_insist(done, "listing the copies") or "[]")
-    return [Copy(repository, entry["id"], when(entry["time"])) for entry in found]
+    entries = json.loads(_insist(result, "listing the backups") or "[]")
+    return [Copy(repository, entry["id"], when(entry["time"])) for entry in entries]
 
 
 def all_copies(settings: Settings) -> dict[str, list[Copy] | str]:
-    """The copies in each repository, or the reason why it can't be read."""
-    found: dict[str, list[Copy] | str] = {}
+    """Map each repository to its backups, or to its read error."""
+    listings: dict[str, list[Copy] | str] = {}
     for name in settings.repositories:
         try:
-            found[name] = copies(settings, name)
+            listings[name] = copies(settings, name)
         except BackupError as error:
-            found[name] = str(error)
-    return found
+            listings[name] = str(error)
+    return listings
 
 
 def digest(path: Path) -> str:
-    """The SHA-256 of a file."""
-    counter = hashlib.sha256()
+    """Return the SHA-256 of a file."""
+    checksum = hashlib.sha256()
     with path.open("rb") as file:
         for block in iter(lambda: file.read(1 << 20), b""):
-            counter.update(block)
-    return counter.hexdigest()
+            checksum.update(block)
+    return checksum.hexdigest()
 
 
 def produce(settings: Settings) -> dict[str, Any] | None:
-    """Let the service write its copy; the manifest that lies beside it. None when another member makes it."""
-    place = settings.home / "copy"
-    shutil.rmtree(place, ignore_errors=True)
-    place.mkdir(mode=0o700, parents=True)
-    done = subprocess.run(
-        [*settings.produce, str(place)],
+    """Run the service's script, then write and return the manifest. Returns None if another member takes the backup."""
+    directory = settings.home / "copy"
+    shutil.rmtree(directory, ignore_errors=True)
+    directory.mkdir(mode=0o700, parents=True)
+    result = subprocess.run(
+        [*settings.produce, str(directory)],
         env={**os.environ, **settings.environment},
         stdin=subprocess.DEVNULL, capture_output=True, text=True, check=False,
     )  # fmt: skip
-    if done.returncode == NOT_MY_TURN:
+    if result.returncode == NOT_MY_TURN:
         return None
-    if done.returncode:
-        raise BackupError(f"{settings.produce[0]} ended with status {done.returncode}: {done.stderr.strip()[-1000:]}")
-    files = sorted(path for path in place.rglob("*") if path.is_file())
+    if result.returncode:
+        raise BackupError(
+            f"{settings.produce[0]} exited with status {result.returncode}: {result.stderr.strip()[-1000:]}"
+        )
+    files = sorted(path for path in directory.rglob("*") if path.is_file())
     manifest = {
         "service": settings.service,
         "cluster": settings.cluster,
         "host": os.uname().nodename,
         "time": spell(time.time()),
         "files": {
-            str(path.relative_to(place)): {"bytes": path.stat().st_size, "sha256": digest(path)} for path in files
+            str(path.relative_to(directory)): {"bytes": path.stat().st_size, "sha256": digest(path)} for path in files
         },
-        "figures": json.loads(done.stdout or "{}"),
+        "figures": json.loads(result.stdout or "{}"),
     }
-    (place / MANIFEST).write_text(json.dumps(manifest, indent=1) + "\n", encoding="utf-8")
+    (directory / MANIFEST).write_text(json.dumps(manifest, indent=1) + "\n", encoding="utf-8")
     return manifest
 
 
 def put(settings: Settings, repository: str, *, demanded: bool = False) -> str:
-    """Copy what was produced into one repository, and remove what is not kept any more; the id of the copy."""
-    # Every call of restic derives the key, which takes half a second of CPU. A new repository needs fewer calls.
+    """Upload the produced data to one repository and prune expired backups. Returns the ID of the new backup."""
+    # Every restic call derives the key, which takes half a second of CPU. A new repository needs fewer calls.
     new = restic(settings, repository, "cat", "config", timeout=60).returncode == NO_REPOSITORY
     if new:
-        _insist(restic(settings, repository, "init"), "making the repository")
+        _insist(restic(settings, repository, "init"), "initializing the repository")
     else:
-        restic(settings, repository, "unlock", timeout=60)  # only locks whose owner is gone
-    place = str(settings.home / "copy")
-    marks = named(settings, demanded=demanded)
-    said = _insist(restic(settings, repository, "backup", *marks, place), "the copy")
-    made = str(json.loads(said.strip().splitlines()[-1])["snapshot_id"])
+        restic(settings, repository, "unlock", timeout=60)  # removes only stale locks
+    directory = str(settings.home / "copy")
+    tag_arguments = named(settings, demanded=demanded)
+    output = _insist(restic(settings, repository, "backup", *tag_arguments, directory), "the backup")
+    snapshot_id = str(json.loads(output.strip().splitlines()[-1])["snapshot_id"])
     if new:
-        return made
-    kept = [word for period, count in settings.keep.items() for word in (f"--keep-{period}", str(count))]
-    counted = [*named(settings, demanded=False), "--group-by", "host,tags", "--keep-tag", DEMANDED, *kept]
+        return snapshot_id
+    retention = [argument for period, count in settings.keep.items() for argument in (f"--keep-{period}", str(count))]
+    by_policy = [*named(settings, demanded=False), "--group-by", "host,tags", "--keep-tag", DEMANDED, *retention]
     oldest = time.time() - DEMANDED_DAYS * 86400
-    dated = [copy.id for copy in copies(settings, repository, demanded=True) if copy.time < oldest]
-    for given_up in filter(None, (counted, dated)):
-        done = restic(settings, repository, "forget", "--prune", *given_up)
-        _insist(done, f"copy {made[:8]} was made, but removing old ones")
-    return made
+    expired = [snapshot.id for snapshot in copies(settings, repository, demanded=True) if snapshot.time < oldest]
+    for selection in filter(None, (by_policy, expired)):
+        result = restic(settings, repository, "forget", "--prune", *selection)
+        _insist(result, f"backup {snapshot_id[:8]} was created, but pruning old backups")
+    return snapshot_id
 
 
 @contextmanager
 def alone(settings: Settings, seconds: float = 600) -> Iterator[None]:
-    """Let no second backup of the service run on this host at the same time: wait for the one that does."""
+    """Allow only one backup of the service at a time on this host, waiting for a running one to finish."""
     settings.home.mkdir(mode=0o700, parents=True, exist_ok=True)
-    end = time.monotonic() + seconds
+    deadline = time.monotonic() + seconds
     with (settings.home / "lock").open("w", encoding="utf-8") as file:
         while True:
             try:
                 fcntl.flock(file, fcntl.LOCK_EX | fcntl.LOCK_NB)
                 break
             except OSError:
-                if time.monotonic() > end:
+                if time.monotonic() > deadline:
                     raise BackupError(
                         f"another backup of {settings.service} has been running on this host for {seconds:g} s"
                     ) from None
@@ -334,18 +339,18 @@ def _replace(path: Path, text: str) -> None:
 def backup(settings: Settings, *, demanded: bool = False) -> dict[str, Any] | None:
     """Produce a backup and upload it to all repositories in parallel, so one that fails or hangs delays no other.
 
-    Returns what was done: `manifest`, and for each of `repositories` its `id`, `time`, `seconds` and `error`. None when
-    another member does it. Raises BackupError when there is no copy at all.
+    Returns `manifest`, and `id`, `time`, `seconds` and `error` for each of `repositories`. Returns None if another
+    member takes the backup. Raises BackupError if no backup could be produced.
     """
 
     def upload(repository: str) -> dict[str, Any]:
-        begin = time.time()
-        result: dict[str, Any] = {"id": "", "time": begin, "error": ""}
+        start = time.time()
+        result: dict[str, Any] = {"id": "", "time": start, "error": ""}
         try:
             result["id"] = put(settings, repository, demanded=demanded)
         except (BackupError, ValueError, KeyError) as error:
             result["error"] = str(error)
-        return {**result, "seconds": round(time.time() - begin, 1)}
+        return {**result, "seconds": round(time.time() - start, 1)}
 
     with alone(settings):
         try:
@@ -357,47 +362,47 @@ def backup(settings: Settings, *, demanded: bool = False) -> dict[str, Any] | No
         finally:
             shutil.rmtree(settings.home / "copy", ignore_errors=True)  # it is not encrypted
         size = sum(file["bytes"] for file in manifest["files"].values())
-        done = {"manifest": manifest, "repositories": outcome, "bytes": size}
-        _replace(settings.home / "last.json", json.dumps(done, indent=1) + "\n")
+        report = {"manifest": manifest, "repositories": outcome, "bytes": size}
+        _replace(settings.home / "last.json", json.dumps(report, indent=1) + "\n")
         tell(settings, outcome, size)
-        return done
+        return report
 
 
 def tell(settings: Settings, outcome: Mapping[str, Mapping[str, Any]], size: int) -> None:
-    """Leave the outcome of a round for Prometheus. size: of the newest copy, in bytes."""
+    """Write the result of a backup run for Prometheus. size: the size of the latest backup in bytes."""
     _replace(Path(settings.state, "metrics", f"{settings.service}.prom"), metrics(settings, outcome, size))
 
 
 def complaints(done: Mapping[str, Any]) -> list[str]:
-    """What went wrong in a round, a line for each repository."""
+    """Return the errors of a backup run, one line per failed repository."""
     return [f"repository {name}: {result['error']}" for name, result in done["repositories"].items() if result["error"]]
 
 
 def described(settings: Settings, copy: Copy) -> dict[str, Any]:
-    """The manifest of a copy, without the copy. Raises BackupError."""
+    """Read only the manifest of a backup. Raises BackupError."""
     file = str(settings.home / "copy" / MANIFEST)
-    said = _insist(restic(settings, copy.repository, "--no-lock", "dump", copy.id, file), f"reading copy {copy}")
+    output = _insist(restic(settings, copy.repository, "--no-lock", "dump", copy.id, file), f"reading backup {copy}")
     try:
-        found: dict[str, Any] = json.loads(said)
+        manifest: dict[str, Any] = json.loads(output)
     except ValueError as error:
-        raise BackupError(f"copy {copy}: {MANIFEST} can't be read: {error}") from error
-    return found
+        raise BackupError(f"backup {copy}: cannot read {MANIFEST}: {error}") from error
+    return manifest
 
 
 def fetch(settings: Settings, copy: Copy, place: Path, only: str = "") -> dict[str, Any]:
-    """Bring a copy to place, whole or not at all, and compare it with its manifest, which is returned.
+    """Download a backup to a directory, all or nothing, and verify it against its manifest. Returns the manifest.
 
-    only: the file that is wanted of it, instead of all. Raises BackupError for a copy that can't be read or is not what
-    its manifest says.
+    only: a single file to download instead of all files. Raises BackupError if the backup cannot be read or does not
+    match its manifest.
     """
     if not (place / MANIFEST).is_file():
         unfinished = place.with_name(f"{place.name}.part")
         shutil.rmtree(unfinished, ignore_errors=True)
         unfinished.mkdir(mode=0o700, parents=True)
         source = f"{copy.id}:{settings.home / 'copy'}"
-        wanted = [word for name in (only, MANIFEST) for word in ("--include", f"/{name}")] if only else []
-        target = ("--target", str(unfinished), "--verify", *wanted)
-        _insist(restic(settings, copy.repository, "--no-lock", "restore", source, *target), f"reading copy {copy}")
+        includes = [argument for name in (only, MANIFEST) for argument in ("--include", f"/{name}")] if only else []
+        target = ("--target", str(unfinished), "--verify", *includes)
+        _insist(restic(settings, copy.repository, "--no-lock", "restore", source, *target), f"reading backup {copy}")
         shutil.rmtree(place, ignore_errors=True)
         unfinished.rename(place)
     manifest: dict[str, Any] = json.loads((place / MANIFEST).read_text(encoding="utf-8"))
@@ -405,23 +410,23 @@ def fetch(settings: Settings, copy: Copy, place: Path, only: str = "") -> dict[s
         if only not in ("", name):
             continue
         if not (place / name).is_file() or digest(place / name) != file["sha256"]:
-            raise BackupError(f"copy {copy}: {name} is not what its manifest says: it is damaged")
+            raise BackupError(f"backup {copy}: {name} is corrupt: it does not match the manifest")
     return manifest
 
 
 def main() -> int:
-    """The program that the timer starts: one round. Its exit status is not 0 when a repository has no new copy."""
+    """Run one backup for the timer. The exit status is nonzero if any repository did not get the backup."""
     try:
-        done = backup(load(sys.argv[1]))
+        report = backup(load(sys.argv[1]))
     except BackupError as error:
         print(f"no backup: {error}", file=sys.stderr)
         return 1
-    if done is None:
-        print("another member makes the copy")
+    if report is None:
+        print("another member takes the backup")
         return 0
-    for name, result in done["repositories"].items():
-        print(f"{name}: {result['error'] or 'copy ' + result['id'][:8]} ({result['seconds']} s)")
-    return 1 if complaints(done) else 0
+    for name, result in report["repositories"].items():
+        print(f"{name}: {result['error'] or 'backup ' + result['id'][:8]} ({result['seconds']} s)")
+    return 1 if complaints(report) else 0
 
 
 if __name__ == "__main__":

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Logins to SFTP servers: whether a server takes a key, and is who it should be."""
+"""Test SFTP logins: whether the server accepts a key and presents the expected host key."""
 
 from __future__ import annotations
 
@@ -23,14 +23,14 @@ OPTIONS = {
     "known_hosts": {"type": "list", "elements": "str", "required": True},
 }
 
-# What ssh says when a key, or a server's own key, is refused (sshconnect.c, sshconnect2.c of OpenSSH). All else proves
-# nothing.
+# ssh's messages for a rejected client key or host key (sshconnect.c and sshconnect2.c in OpenSSH). Any other error is
+# inconclusive.
 _REFUSED = re.compile(r"Permission denied \(|Host key verification failed")
 
 
 @dataclass(frozen=True)
 class Login:
-    """Where to log in, and as whom. key: the private one; known_hosts: lines with the keys that the server may have."""
+    """An SFTP login. key: the private key. known_hosts: lines with the server's permitted host keys."""
 
     name: str
     address: str
@@ -40,13 +40,13 @@ class Login:
     known_hosts: tuple[str, ...] = ()
 
     @classmethod
-    def of(cls, given: Mapping[str, Any]) -> Login:
-        """Read a module's argument."""
-        return cls(**{**given, "known_hosts": tuple(given["known_hosts"])})
+    def of(cls, params: Mapping[str, Any]) -> Login:
+        """Create a login from a module argument."""
+        return cls(**{**params, "known_hosts": tuple(params["known_hosts"])})
 
 
 def log_in(login: Login) -> str:
-    """Open an SFTP session and leave it. Returns why it was refused, by either side, or nothing; raises Failed."""
+    """Open and close an SFTP session. Returns why either side rejected it, or an empty string. Raises Failed."""
     with tempfile.TemporaryDirectory(prefix="holdfast-sftp-") as directory:
         files = {"key": login.key.rstrip("\n"), "known_hosts": "\n".join(login.known_hosts)}
         for name, text in files.items():
@@ -69,11 +69,13 @@ def log_in(login: Login) -> str:
 
 
 def judge(login: Login, done: Done) -> str:
-    """What ssh's end means: nothing, or the reason of a refusal. Raises Failed when it is neither."""
+    """Return an empty string if ssh succeeded, or the reason for a rejection. Raises Failed for any other error."""
     if done.status == 0:
         return ""
     lines = [line.strip() for line in done.err.splitlines() if line.strip()]
-    said = next((line for line in lines if _REFUSED.search(line)), "")
-    if not said:
-        raise Failed(f"{login.name}: ssh ended with {done.status} and said: {' '.join(lines)[-300:] or 'nothing'}")
-    return said
+    rejection = next((line for line in lines if _REFUSED.search(line)), "")
+    if not rejection:
+        raise Failed(
+            f"{login.name}: ssh exited with status {done.status}, output: {' '.join(lines)[-300:] or 'nothing'}"
+        )
+    return rejection

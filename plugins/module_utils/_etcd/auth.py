@@ -1,12 +1,11 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Users of an etcd cluster and what they may read and write: the reading, the decision, the doing.
+"""Read, plan and apply the users and permissions of an etcd cluster.
 
-A user has one role of the same name, with read and write permission on key prefixes; administrators have etcd's own
-role `root`. A user that is declared without a password may not log in: there is none of that name, but for `root`
-itself, which etcd insists on and which then has a password that nobody knows. Users and roles that nobody declares are
-left alone.
+A user has one role of the same name, with read and write permission on key prefixes. Administrators have etcd's
+built-in role `root`. A user declared without a password must not log in, and is deleted. The exception is `root`,
+which etcd requires: it gets a random, unknown password. Undeclared users and roles are left unchanged.
 """
 
 from __future__ import annotations
@@ -25,15 +24,15 @@ from ansible_collections.holdfast.platform.plugins.module_utils._etcd.client imp
 )
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
 
-#: etcd's own user and role that may do everything.
+#: etcd's built-in superuser and its role.
 ROOT = "root"
 
 
 @dataclass(frozen=True)
 class User:
-    """A user as declared: its password (None: it may not log in), and the key prefixes that it may read and write.
+    """A declared user: its password (None if it must not log in) and the key prefixes that it can read and write.
 
-    role: its own name, or ROOT. former: a password that it may still have and must not keep.
+    role: the user's own name, or ROOT. former: an old password that may still be set and must be replaced.
     """
 
     name: str
@@ -45,9 +44,12 @@ class User:
 
 @dataclass(frozen=True)
 class Actual:
-    """What the cluster has: whether authentication is on, roles of each user, permissions of each role as (key, range
-    end, type) with etcd's type READWRITE, READ or WRITE, the declared users whose password is the declared one, and
-    those whose former one still is."""
+    """The current authentication state of the cluster.
+
+    users: the roles of each user. roles: the permissions of each role as (key, range end, type), where type is
+    READWRITE, READ or WRITE. matching: declared users whose declared password works. leaking: declared users whose
+    former password still works.
+    """
 
     enabled: bool = False
     users: Mapping[str, frozenset[str]] = field(default_factory=dict)
@@ -58,7 +60,7 @@ class Actual:
 
 @dataclass(frozen=True)
 class Step:
-    """One request: its path and body, and how people read it. The body may hold a password, the words never do."""
+    """One request: its path, body and description. The body may contain a password; the description never does."""
 
     path: str
     body: Mapping[str, object] = field(repr=False)
@@ -66,22 +68,22 @@ class Step:
 
 
 def range_end(prefix: str) -> str:
-    """The end of the range of keys that start with prefix: its last character plus one (etcd's GetPrefixRangeEnd).
+    """Return the range end for a prefix: the prefix with its last character incremented (etcd's GetPrefixRangeEnd).
 
-    Raises Failed for an empty prefix, which would be every key.
+    Raises Failed for an empty prefix, which would match every key.
     """
     if not prefix:
-        raise Failed("users: an empty prefix is every key there is; give a prefix such as /service/")
+        raise Failed("users: an empty prefix matches every key; use a prefix such as /service/")
     return prefix[:-1] + chr(ord(prefix[-1]) + 1)
 
 
 def plan(
     actual: Actual, users: Sequence[User], draw: Callable[[], str] = lambda: secrets.token_urlsafe(32)
 ) -> list[Step]:
-    """The requests that bring actual to the declaration, in an order that never locks anybody out: administrators come
-    first among users, and authentication is switched on last, when everybody can get in.
+    """Return the requests that reconcile the cluster with the declared users.
 
-    draw: makes a password that nobody gets to know.
+    The order never locks anyone out: administrators come first, and authentication is enabled last, once all users can
+    log in. draw: generates a random password that is never disclosed.
     """
     steps: list[Step] = []
     for user in users:
@@ -102,42 +104,42 @@ def plan(
 
 
 def _rights(actual: Actual, user: User) -> Iterator[Step]:
-    """The requests that give a user its role, and the role what it may do."""
+    """Yield the requests that grant a user its role, and the role its permissions."""
     role = user.role or user.name
     if role not in actual.roles and (role != ROOT or user.name == ROOT):
         yield Step("auth/role/add", {"name": role}, f"add role {role}")
     if role != ROOT:
-        has = actual.roles.get(role, frozenset())
-        wanted = {(prefix, range_end(prefix), "READWRITE") for prefix in user.prefixes}
-        for key, end, kind in sorted(wanted - has):  # in place of a lesser one on the same range
+        current = actual.roles.get(role, frozenset())
+        desired = {(prefix, range_end(prefix), "READWRITE") for prefix in user.prefixes}
+        for key, end, kind in sorted(desired - current):  # replaces a weaker permission on the same range
             permission = {"permType": kind, "key": text(key), "range_end": text(end)}
             yield Step("auth/role/grant", {"name": role, "perm": permission}, f"grant {role} {key}*")
-        for key, end in sorted({item[:2] for item in has} - {item[:2] for item in wanted}):
+        for key, end in sorted({item[:2] for item in current} - {item[:2] for item in desired}):
             body = {"role": role, "key": text(key), "range_end": text(end)}
             yield Step("auth/role/revoke", body, f"revoke {role} {key}*")
-    given = actual.users.get(user.name, frozenset())
-    if role not in given:
-        words = "its role" if role == user.name else f"the role {role}"
-        yield Step("auth/user/grant", {"user": user.name, "role": role}, f"give {user.name} {words}")
-    for other in sorted(given - {role}):
-        yield Step("auth/user/revoke", {"name": user.name, "role": other}, f"take the role {other} from {user.name}")
+    granted = actual.users.get(user.name, frozenset())
+    if role not in granted:
+        description = "its role" if role == user.name else f"the role {role}"
+        yield Step("auth/user/grant", {"user": user.name, "role": role}, f"grant {user.name} {description}")
+    for other in sorted(granted - {role}):
+        yield Step("auth/user/revoke", {"name": user.name, "role": other}, f"revoke the role {other} from {user.name}")
 
 
-def carry_out(client: Client, steps: Sequence[Step], look: Callable[[], Sequence[Step]], *, more: int = 2) -> None:
-    """Send the requests. When the answer to one is lost, `look` says what is left to do; so many times more."""
+def carry_out(client: Client, steps: Sequence[Step], replan: Callable[[], Sequence[Step]], *, more: int = 2) -> None:
+    """Send the requests. If a response is lost, plan the remaining steps again and retry, up to `more` times."""
     try:
         for step in steps:
             client.post(step.path, step.body)
     except Unsure:
         if not more:
             raise
-        carry_out(client, look(), look, more=more - 1)
+        carry_out(client, replan(), replan, more=more - 1)
 
 
 def login_works(
     endpoints: Sequence[str], access: Mapping[str, str], name: str, password: str | None, timeout: float = 5
 ) -> bool:
-    """Whether a user gets in with a password. Needs authentication to be on."""
+    """Return whether a user can log in with a password. Authentication must be enabled."""
     try:
         Client(endpoints, **access, timeout=timeout).post("auth/authenticate", {"name": name, "password": password})
     except Refused as refusal:
@@ -148,7 +150,7 @@ def login_works(
 
 
 def read(client: Client, access: Mapping[str, str], users: Sequence[User]) -> Actual:
-    """Read what plan needs. While authentication is off, no password can be tried: every one is set again."""
+    """Read the input for `plan`. While authentication is disabled, passwords cannot be tested, so all are set again."""
     enabled = bool(client.post("auth/status").get("enabled", False))
     names = client.post("auth/user/list").get("users", [])
     roles = client.post("auth/role/list").get("roles", [])
@@ -161,20 +163,20 @@ def read(client: Client, access: Mapping[str, str], users: Sequence[User]) -> Ac
     permitted = {}
     for role in roles:
         if role in declared:
-            found = client.post("auth/role/get", {"role": role}).get("perm", [])
+            permissions = client.post("auth/role/get", {"role": role}).get("perm", [])
             permitted[role] = frozenset(
                 (plain(entry.get("key", "")), plain(entry.get("range_end", "")), entry.get("permType", "READ"))
-                for entry in found
+                for entry in permissions
             )
-    there = [user for user in users if enabled and user.name in granted]
+    existing = [user for user in users if enabled and user.name in granted]
 
-    def known(user: User, password: str | None) -> bool:
+    def accepts(user: User, password: str | None) -> bool:
         return password is not None and login_works(client.endpoints, access, user.name, password)
 
     return Actual(
         enabled,
         granted,
         permitted,
-        matching=frozenset(user.name for user in there if known(user, user.password)),
-        leaking=frozenset(user.name for user in there if user.password is None and known(user, user.former)),
+        matching=frozenset(user.name for user in existing if accepts(user, user.password)),
+        leaking=frozenset(user.name for user in existing if user.password is None and accepts(user, user.former)),
     )

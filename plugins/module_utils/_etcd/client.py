@@ -1,9 +1,9 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Talking to etcd 3.4 and newer through its JSON gateway (https://etcd.io/docs/v3.5/dev-guide/api_grpc_gateway/).
+"""A client for the JSON gateway of etcd 3.4 and later (https://etcd.io/docs/v3.5/dev-guide/api_grpc_gateway/).
 
-The gateway needs nothing but the standard library on a host, and a password never stands on a command line.
+The gateway needs only the standard library on a host, and keeps passwords off the command line.
 """
 
 from __future__ import annotations
@@ -33,7 +33,7 @@ UNAVAILABLE = 14
 UNAUTHENTICATED = 16
 
 
-#: How a module is told to reach the cluster; documented in the fragment `etcd`.
+#: Module options for connecting to the cluster, documented in the `etcd` doc fragment.
 ACCESS: dict[str, dict[str, Any]] = {
     "endpoints": {"type": "list", "elements": "str", "required": True},
     "ca": {"type": "path", "required": True},
@@ -45,7 +45,7 @@ ACCESS: dict[str, dict[str, Any]] = {
 
 
 class Refused(Failed):
-    """etcd answered and said no; code is the gRPC status."""
+    """etcd returned an error; `code` is the gRPC status."""
 
     def __init__(self, text: str, code: int) -> None:
         super().__init__(text)
@@ -53,15 +53,15 @@ class Refused(Failed):
 
 
 class Unreachable(Failed):
-    """No endpoint answered; the text names each with its reason."""
+    """No endpoint responded. The message lists each endpoint with its error."""
 
 
 class Unsure(Failed):
-    """The answer to a write was lost: it may have been carried out, or may yet be. Who asked for it looks."""
+    """The response to a write was lost, so it may have been applied, or may still be. The caller must check."""
 
 
-#: Writes that are refused, or mean something else, when they are sent a second time. All others may be repeated: they
-#: read, say what is to be (a password, a key's value), or are bound to a lease that ends by itself.
+#: Writes that fail, or have a different effect, when repeated. All other requests can be retried: they read, set a
+#: desired state (a password, a key's value), or are bound to a lease that expires.
 ONCE = frozenset(
     {
         "auth/role/add",
@@ -75,14 +75,15 @@ ONCE = frozenset(
         "maintenance/transfer-leadership",
     }
 )
-# What a member says that can't serve, before it has tried (api/v3rpc/rpctypes/error.go); the rest are time-outs.
+# Errors that an unavailable member returns before it attempts a request (api/v3rpc/rpctypes/error.go). The other
+# errors are timeouts.
 _UNHEALTHY = "unhealthy cluster"
 _NOT_DONE = ("no leader", _UNHEALTHY)
 
 
 @dataclass(frozen=True)
 class Member:
-    """One member as the cluster knows it. A member that never started has no name and no client URLs."""
+    """An entry in the cluster's member list. A member that never started has no name and no client URLs."""
 
     id: str
     name: str
@@ -93,9 +94,9 @@ class Member:
 
 @dataclass(frozen=True)
 class Status:
-    """What one member says of itself; leader is the id of the member that it follows (`0`: none).
+    """The status that one member reports; leader is the ID of the member that it follows (`0` if none).
 
-    db_bytes is the size of the database file, db_bytes_used the part of it that holds something.
+    db_bytes is the size of the database file, and db_bytes_used is the part in use.
     """
 
     endpoint: str
@@ -111,22 +112,22 @@ class Status:
 
 
 def text(value: str) -> str:
-    """Bytes fields are base64 in the gateway's JSON."""
+    """Encode a string for a bytes field, which is base64 in the gateway's JSON."""
     return base64.b64encode(value.encode()).decode()
 
 
 def plain(value: str) -> str:
-    """The text of a bytes field."""
+    """Decode a bytes field to a string."""
     return base64.b64decode(value).decode()
 
 
-#: Seconds for an answer about passwords, once the connection stands. etcd hashes them so that they cost some 50 ms of a
-#: processor (bcrypt, --bcrypt-cost 10), and seconds where many processes want that one.
+#: Read timeout in seconds for requests that involve passwords. Hashing one (bcrypt, --bcrypt-cost 10) takes about 50 ms
+#: of CPU, and several seconds under CPU contention.
 _HASHED = 20.0
 
 
 class _Connection(http.client.HTTPSConnection):
-    """One that waits longer for an answer than for the connection."""
+    """A connection whose read timeout is longer than its connect timeout."""
 
     def connect(self) -> None:
         super().connect()
@@ -134,7 +135,7 @@ class _Connection(http.client.HTTPSConnection):
 
 
 class _Patient(urllib.request.HTTPSHandler):
-    """Gives a member time to hash a password. One that does not answer at all costs no more than for other requests."""
+    """Allows a member time to hash a password. An unreachable member still fails after the normal connect timeout."""
 
     def __init__(self, context: ssl.SSLContext) -> None:
         super().__init__(context=context)
@@ -146,9 +147,9 @@ class _Patient(urllib.request.HTTPSHandler):
 
 
 def signed(key: str, user: str) -> str:
-    """A token as a member signs it that has this key (JWT, HS256; server/auth/jwt.go), for trying the key alone.
+    """Sign a token as a member with this key would (JWT, HS256; server/auth/jwt.go), only to test the key.
 
-    No member lets it in: it is of the first revision of the users, and that of a cluster with a user is past it.
+    The token grants no access: it has auth revision 1, and any cluster with a user has a later revision.
     """
     parts = [{"alg": "HS256", "typ": "JWT"}, {"username": user, "revision": 1, "exp": int(time.time()) + 60}]
     body = b".".join(base64.urlsafe_b64encode(json.dumps(part).encode()).rstrip(b"=") for part in parts)
@@ -157,7 +158,7 @@ def signed(key: str, user: str) -> str:
 
 
 class Client:
-    """A client of one cluster: tries the endpoints in their order and stays with the one that answers.
+    """A client for one cluster. It tries the endpoints in order and keeps using the one that responds.
 
     endpoints are base URLs such as https://10.77.1.11:2379; ca, certificate and key are files.
     """
@@ -189,10 +190,8 @@ class Client:
                 tls = ssl.create_default_context(cafile=ca)
                 tls.load_cert_chain(certificate, key)
             except (OSError, ssl.SSLError) as error:
-                raise Unreachable(
-                    f"the certificates of the etcd client can't be read ({ca}, {certificate}): {error}"
-                ) from error
-            # A proxy of the environment has no business between members of a cluster.
+                raise Unreachable(f"cannot read the etcd client certificates ({ca}, {certificate}): {error}") from error
+            # Traffic between cluster members must not use an environment proxy.
             self._opener = urllib.request.build_opener(urllib.request.ProxyHandler({}), _Patient(context=tls))
         return self._opener
 
@@ -202,85 +201,85 @@ class Client:
             headers["Authorization"] = self._token
         request = urllib.request.Request(f"{endpoint}/v3/{path}", json.dumps(body).encode(), headers)  # noqa: S310
         try:
-            with self._connect().open(request, timeout=self.timeout) as answer:
-                return dict(json.load(answer))
+            with self._connect().open(request, timeout=self.timeout) as response:
+                return dict(json.load(response))
         except urllib.error.HTTPError as error:
             with error:
-                said = error.read().decode(errors="replace")
+                content = error.read().decode(errors="replace")
             try:
-                detail = json.loads(said)
+                detail = json.loads(content)
             except ValueError:
-                detail = {"error": said, "code": -1}
+                detail = {"error": content, "code": -1}
             raise Refused(
                 f"etcd {endpoint} refused {path}: {detail.get('error') or detail.get('message')}",
                 detail.get("code", -1),
             ) from error
 
     def knows(self, key: str, user: str) -> None:
-        """Raises Refused, with UNAUTHENTICATED, when the first endpoint does not sign tokens with this key."""
+        """Raise Refused with UNAUTHENTICATED if the first endpoint does not sign tokens with this key."""
         self._token = signed(key, user)
         try:
             self._post_to(self.endpoints[0], "kv/range", {"key": text("/")})
         except Refused as refusal:
-            if "auth store is old" not in str(refusal):  # it has read the token
+            if "auth store is old" not in str(refusal):  # this error means that the signature was valid
                 raise
         except (OSError, http.client.HTTPException, ValueError) as error:
             raise Unreachable(f"{self.endpoints[0]}: {getattr(error, 'reason', error)}") from error
 
     def post(self, path: str, body: Mapping[str, object] | None = None, *, again: bool = True) -> dict[str, Any]:
-        """Call path with body on the first endpoint that answers.
+        """Send a POST request to the first endpoint that responds.
 
-        Raises Unreachable when none does, Refused when etcd says no. A member that can't serve at the moment (it is
-        starting, or follows no leader) is no answer as long as another endpoint has one. A member forgets tokens when
-        it restarts, and old ones after a while: with again the client then logs in once more. Raises Unsure when one of
-        the writes ONCE reached a member, which did not say what became of it.
+        Raises Unreachable if none responds, and Refused if etcd returns an error. A member that is temporarily
+        unavailable (starting, or without a leader) is skipped if another endpoint responds. Tokens become invalid when
+        a member restarts or when they expire; with `again`, the client then logs in once more. Raises OutcomeUnknown
+        if a NON_IDEMPOTENT write reached a member that did not report the result.
         """
         reasons = []
-        unable: Refused | None = None
+        unavailable: Refused | None = None
         for endpoint in list(self.endpoints):
             once = False
             try:
                 if self.user and self._token is None and path != "auth/authenticate":
                     self._authenticate(endpoint)
                 once = path in ONCE
-                answer = self._post_to(endpoint, path, body or {})
+                response = self._post_to(endpoint, path, body or {})
             except Refused as refusal:
-                # "revision of auth store is old": users have changed since the token was made.
+                # "revision of auth store is old": the users have changed since the token was issued.
                 stale = refusal.code == UNAUTHENTICATED or "auth store is old" in str(refusal)
                 if stale and self._token and again:
                     self._token = None
                     return self.post(path, body, again=False)
                 if refusal.code not in (DEADLINE_EXCEEDED, UNAVAILABLE):
                     raise
-                if once and not any(words in str(refusal) for words in _NOT_DONE):
-                    raise Unsure(f"{refusal}; it may have been done all the same") from refusal
-                unable = refusal
+                if once and not any(fragment in str(refusal) for fragment in _NOT_DONE):
+                    raise Unsure(f"{refusal}; the request may still have been applied") from refusal
+                unavailable = refusal
                 continue
             except (OSError, http.client.HTTPException, ValueError) as error:
-                # urllib wraps what happened before the request was sent whole.
+                # urllib wraps errors that occur before the request is fully sent.
                 if once and not isinstance(error, urllib.error.URLError):
-                    raise Unsure(f"etcd {endpoint} did not say whether it did {path}: {error}") from error
+                    raise Unsure(f"etcd {endpoint} did not report whether {path} was applied: {error}") from error
                 reasons.append(f"{endpoint}: {getattr(error, 'reason', error)}")
                 continue
             self.endpoints.remove(endpoint)
             self.endpoints.insert(0, endpoint)
-            return answer
-        if unable:
-            raise unable
-        raise Unreachable(f"no etcd member answered: {'; '.join(reasons)}")
+            return response
+        if unavailable:
+            raise unavailable
+        raise Unreachable(f"no etcd member responded: {'; '.join(reasons)}")
 
     def _authenticate(self, endpoint: str) -> None:
         try:
             login = {"name": self.user, "password": self.password}
             self._token = self._post_to(endpoint, "auth/authenticate", login)["token"]
         except Refused as refusal:
-            if refusal.code != FAILED_PRECONDITION:  # authentication is not enabled (yet): nobody needs a token
+            if refusal.code != FAILED_PRECONDITION:  # authentication is not enabled (yet), so no token is needed
                 raise
             self._token = ""
 
     def members(self) -> list[Member]:
-        """The members, sorted by name."""
-        answer = self.post("cluster/member/list", {"linearizable": True})
+        """Return the members, sorted by name."""
+        response = self.post("cluster/member/list", {"linearizable": True})
         return sorted(
             (
                 Member(
@@ -290,15 +289,15 @@ class Client:
                     client_urls=tuple(member.get("clientURLs", ())),
                     learner=bool(member.get("isLearner", False)),
                 )
-                for member in answer.get("members", ())
+                for member in response.get("members", ())
             ),
             key=lambda member: member.name,
         )
 
     def add(self, peer_url: str) -> list[Member]:
-        """Add a member that will be reached at peer_url; the members afterwards.
+        """Add a member with this peer URL, and return the new member list.
 
-        It is a learner, which has no vote, until it is promoted: a host that never comes up costs no majority.
+        The member is a non-voting learner until it is promoted, so a host that never starts does not affect quorum.
         """
         try:
             self._reconfigure("add", {"peerURLs": [peer_url], "isLearner": True})
@@ -310,10 +309,10 @@ class Client:
         return self.members()
 
     def promote(self, learner: Member, members: Sequence[Member]) -> None:
-        """Give a learner its vote. Raises Refused while it trails the leader. members: all that there are.
+        """Promote a learner to a voter. Raises Refused while it lags behind the leader. members: all members.
 
-        The leader is asked itself. Another member would pass the question on without saying who asks, again and again,
-        since nobody may do it who has no name (server/etcdserver/server.go, PromoteMember).
+        The request goes directly to the leader. Another member would forward it without credentials and retry
+        repeatedly, because anonymous requests are denied (server/etcdserver/server.go, PromoteMember).
         """
         leader = self.status().leader
         urls = [url for member in members if member.id == leader for url in member.client_urls]
@@ -321,7 +320,7 @@ class Client:
         self.post("cluster/member/promote", {"ID": learner.id})
 
     def remove(self, member_id: str) -> None:
-        """Take a member out of the cluster."""
+        """Remove a member from the cluster."""
         try:
             self._reconfigure("remove", {"ID": member_id})
         except Unsure:
@@ -329,36 +328,36 @@ class Client:
                 raise
 
     def _reconfigure(self, change: str, body: Mapping[str, object]) -> None:
-        """Change the list of members. etcd refuses that for 5 s after another one has come (strict reconfiguration)."""
-        end = self.clock.now() + 30
+        """Change the membership. etcd refuses this for 5 s after another member connects (strict reconfiguration)."""
+        deadline = self.clock.now() + 30
         while True:
             try:
                 self.post(f"cluster/member/{change}", body)
             except Refused as refusal:
-                if _UNHEALTHY not in str(refusal) or self.clock.now() >= end:
+                if _UNHEALTHY not in str(refusal) or self.clock.now() >= deadline:
                     raise
                 self.clock.sleep(1)
             else:
                 return
 
     def status(self) -> Status:
-        """The status of the first endpoint that answers."""
-        answer = self.post("maintenance/status")
+        """Return the status of the first endpoint that responds."""
+        response = self.post("maintenance/status")
         return Status(
             endpoint=self.endpoints[0],
-            id=answer["header"]["member_id"],
-            leader=answer.get("leader", "0"),
-            version=answer["version"],
-            revision=int(answer["header"].get("revision", 0)),
-            raft_index=int(answer.get("raftIndex", 0)),
-            db_bytes=int(answer.get("dbSize", 0)),
-            learner=bool(answer.get("isLearner", False)),
-            errors=tuple(answer.get("errors", ())),
-            db_bytes_used=int(answer.get("dbSizeInUse", 0)),
+            id=response["header"]["member_id"],
+            leader=response.get("leader", "0"),
+            version=response["version"],
+            revision=int(response["header"].get("revision", 0)),
+            raft_index=int(response.get("raftIndex", 0)),
+            db_bytes=int(response.get("dbSize", 0)),
+            learner=bool(response.get("isLearner", False)),
+            errors=tuple(response.get("errors", ())),
+            db_bytes_used=int(response.get("dbSizeInUse", 0)),
         )
 
     def at(self, member: Member, timeout: float = 3) -> Client:
-        """A client of one member alone."""
+        """Return a client for a single member."""
         ca, certificate, key = self.files
         return Client(
             member.client_urls,
@@ -371,35 +370,36 @@ class Client:
         )
 
     def statuses(self, members: Sequence[Member]) -> dict[str, Status | str]:
-        """Ask each of members: its status by id, or the reason why there is none."""
-        found: dict[str, Status | str] = {}
+        """Query each member, and map its ID to its status or to the error."""
+        results: dict[str, Status | str] = {}
         for member in members:
             try:
-                found[member.id] = self.at(member).status()
+                results[member.id] = self.at(member).status()
             except Failed as error:
-                found[member.id] = str(error) if member.client_urls else "it never started"
-        return found
+                results[member.id] = str(error) if member.client_urls else "it never started"
+        return results
 
     def hand_over(self, leader: Member, to: Member) -> None:
-        """Ask the leader to give up its place to another voter; who leads then is to be looked at."""
+        """Request a leadership transfer to another voter. The caller must check who the leader is afterwards."""
         with contextlib.suppress(Unsure):
             self.at(leader, timeout=10).post("maintenance/transfer-leadership", {"targetID": to.id})
 
     def alarms(self) -> list[str]:
-        """Alarms that are raised, as `NOSPACE on member 1234`."""
-        answer = self.post("maintenance/alarm", {"action": "GET"})
+        """Return the active alarms, such as `NOSPACE on member 1234`."""
+        response = self.post("maintenance/alarm", {"action": "GET"})
         return [
-            f"{alarm.get('alarm', 'NONE')} on member {alarm.get('memberID', '?')}" for alarm in answer.get("alarms", ())
+            f"{alarm.get('alarm', 'NONE')} on member {alarm.get('memberID', '?')}"
+            for alarm in response.get("alarms", ())
         ]
 
 
 def connected(access: Mapping[str, Any], endpoints: Sequence[str]) -> Client:
-    """Make a client of these members out of options of a module: files, user and password."""
+    """Create a client for these endpoints from module options: TLS files, user and password."""
     return Client(endpoints, **{name: access[name] for name in ("ca", "certificate", "key", "user", "password")})
 
 
 def end_lease(client: Client, lease: str) -> None:
-    """End a lease, with its keys. One that is not there has ended by itself."""
+    """Revoke a lease and delete its keys. A lease that is not found has already expired."""
     try:
         client.post("lease/revoke", {"ID": lease})
     except Refused as refusal:

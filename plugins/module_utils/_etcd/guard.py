@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The guard of etcd: voters, quorum, learners, alarms."""
+"""The etcd guard: checks voters, quorum, learners and alarms."""
 
 from __future__ import annotations
 
@@ -19,16 +19,16 @@ from ansible_collections.holdfast.platform.plugins.module_utils._etcd.client imp
 )
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
 
-#: Log entries by which a member may trail the newest.
+#: Maximum number of log entries by which a member may lag behind the most advanced one.
 BEHIND = 1000
 
 
 @dataclass(frozen=True)
 class State:
-    """One look: the member list, what each answered by name (a status, or why there is none), raised alarms; error
-    when the cluster as a whole gave no answer.
+    """The member list, each member's status or error by name, and the active alarms.
 
-    A host that got a new name runs under the old one until it restarts, so an answer's id tells which member it is.
+    error is set if the cluster as a whole did not respond. A renamed host runs under its old name until it restarts,
+    so members are identified by the ID in their status.
     """
 
     members: Sequence[Member] = ()
@@ -37,107 +37,109 @@ class State:
     error: str = ""
 
     def _statuses(self) -> dict[str, Status]:
-        return {name: answer for name, answer in self.answers.items() if isinstance(answer, Status)}
+        return {name: response for name, response in self.answers.items() if isinstance(response, Status)}
 
     def _id(self, name: str) -> str:
-        """Return the id of the member that a host is; empty when there is none."""
-        answer = self.answers.get(name)
-        if isinstance(answer, Status):
-            return answer.id
+        """Return the member ID of a host, or an empty string if it has none."""
+        response = self.answers.get(name)
+        if isinstance(response, Status):
+            return response.id
         return next((member.id for member in self.members if member.name == name), "")
 
     def _newest(self) -> int:
         return max((status.raft_index for status in self._statuses().values()), default=0)
 
     def down(self, name: str) -> bool:
-        """Tell whether the member gives no status."""
+        """Return whether the member did not report a status."""
         return not isinstance(self.answers.get(name), Status)
 
     def leads(self, name: str) -> bool:
-        """Tell whether the member is the leader that it sees itself."""
-        answer = self.answers.get(name)
-        return isinstance(answer, Status) and answer.leader == answer.id
+        """Return whether the member reports itself as the leader."""
+        response = self.answers.get(name)
+        return isinstance(response, Status) and response.leader == response.id
 
     def _unfit(self, member: Member) -> str:
-        """Say why a member is no healthy voter; empty when it is one."""
+        """Return why a member is not a healthy voter, or an empty string if it is one."""
         name = member.name or "(not started)"
-        said = (status for status in self._statuses().values() if status.id == member.id)
-        answer = next(said, self.answers.get(member.name))
+        matching = (status for status in self._statuses().values() if status.id == member.id)
+        response = next(matching, self.answers.get(member.name))
         if member.learner:
             return f"{name} is a learner, and not a voter yet"
-        if not isinstance(answer, Status) or answer.id != member.id:
-            return f"{name} is down: {answer if isinstance(answer, str) else 'it was never started'}"
-        if answer.leader == "0":
-            return f"{name} sees no leader"
-        if self._newest() - answer.raft_index > BEHIND:
-            return f"{name} trails by {self._newest() - answer.raft_index} log entries"
+        if not isinstance(response, Status) or response.id != member.id:
+            return f"{name} is down: {response if isinstance(response, str) else 'it was never started'}"
+        if response.leader == "0":
+            return f"{name} has no leader"
+        if self._newest() - response.raft_index > BEHIND:
+            return f"{name} lags by {self._newest() - response.raft_index} log entries"
         return ""
 
     def reasons(self, name: str) -> list[str]:
-        """Say why the member may not stop now.
+        """Return the reasons why the member cannot be stopped now.
 
-        A cluster of one has nothing to lose by order: its only member may stop.
+        The only member of a single-member cluster can be stopped, because waiting would gain nothing.
         """
         if self.down(name):
             return []
         if self.error:
-            return [f"etcd can't be read: {self.error}"]
+            return [f"cannot read the etcd cluster state: {self.error}"]
         own = self._id(name)
-        found = [reason for member in self.members if member.id != own and (reason := self._unfit(member))]
-        found += [f"{name} is a learner" for member in self.members if member.id == own and member.learner]
+        problems = [reason for member in self.members if member.id != own and (reason := self._unfit(member))]
+        problems += [f"{name} is a learner" for member in self.members if member.id == own and member.learner]
         leaders = {status.leader for status in self._statuses().values()} - {"0"}
         if len(leaders) > 1:
-            found.append(f"members follow different leaders: {', '.join(sorted(leaders))}")
-        found.extend(f"alarm {alarm}" for alarm in self.alarms)
+            problems.append(f"members follow different leaders: {', '.join(sorted(leaders))}")
+        problems.extend(f"alarm {alarm}" for alarm in self.alarms)
         voters = [member for member in self.members if not member.learner]
-        left = sum(1 for member in voters if member.id != own and not self._unfit(member))
+        remaining = sum(1 for member in voters if member.id != own and not self._unfit(member))
         quorum = len(voters) // 2 + 1
-        if len(voters) > 1 and left < quorum:
-            found.append(f"{left} healthy of {len(voters)} voters would be left, and the quorum is {quorum}")
-        return found
+        if len(voters) > 1 and remaining < quorum:
+            problems.append(f"{remaining} of {len(voters)} voters would remain healthy, but the quorum is {quorum}")
+        return problems
 
     def successor(self, name: str) -> str:
-        """Name the healthy voter with the newest log, as the cluster does."""
+        """Return the healthy voter with the most recent log, under its name in the cluster."""
         index = {status.id: status.raft_index for status in self._statuses().values()}
-        fit = [member for member in self.members if member.id != self._id(name) and not self._unfit(member)]
-        best = max(sorted(fit, key=lambda member: member.name), key=lambda member: index[member.id], default=None)
+        candidates = [member for member in self.members if member.id != self._id(name) and not self._unfit(member)]
+        best = max(
+            sorted(candidates, key=lambda member: member.name), key=lambda member: index[member.id], default=None
+        )
         return best.name if best else ""
 
     def missing(self, name: str, before: State) -> list[str]:  # noqa: ARG002 - the interface
-        """Say what keeps the member from being a healthy voter, or the cluster from having a leader."""
+        """Return why the member is not a healthy voter, or why the cluster has no leader."""
         if self.error:
             return [self.error]
-        mine = [member for member in self.members if member.id == self._id(name)]
-        if not mine:
+        own = [member for member in self.members if member.id == self._id(name)]
+        if not own:
             return [f"{name} is not a member of the cluster"]
-        return [reason for reason in [self._unfit(mine[0])] if reason]
+        return [reason for reason in [self._unfit(own[0])] if reason]
 
 
 class Adapter:
-    """Reaches every member; urls maps their names to client URLs, connect makes a client of some URLs."""
+    """Queries every member. urls maps their names to client URLs, and connect creates a client for a list of URLs."""
 
     units = frozenset(("etcd.service",))
     leaders = False
 
     def __init__(self, urls: Mapping[str, str], connect: Callable[[Sequence[str]], Client]) -> None:
-        """Keep how to reach the members."""
+        """Store the connection settings."""
         self.urls, self.connect = dict(urls), connect
 
     def load(self) -> State:
-        """Ask the cluster for its members and alarms, and each for its status."""
+        """Load the member list, the alarms and each member's status."""
         answers: dict[str, Status | str] = {name: self._status(url) for name, url in self.urls.items()}
-        living = [self.urls[name] for name, answer in answers.items() if isinstance(answer, Status)]
-        if not living:
-            return State(answers=answers, error="; ".join(str(answer) for answer in answers.values()))
-        client = self.connect(living)
+        reachable = [self.urls[name] for name, response in answers.items() if isinstance(response, Status)]
+        if not reachable:
+            return State(answers=answers, error="; ".join(str(response) for response in answers.values()))
+        client = self.connect(reachable)
         try:
             members, alarms = client.members(), client.alarms()
         except Failed as error:
             return State(answers=answers, error=str(error))
-        asked = {url: answers[name] for name, url in self.urls.items()}
+        by_url = {url: answers[name] for name, url in self.urls.items()}
         for member in members:
             if member.name and member.name not in answers:
-                known = next((asked[url] for url in member.client_urls if url in asked), None)
+                known = next((by_url[url] for url in member.client_urls if url in by_url), None)
                 answers[member.name] = known or self._status(*member.client_urls)
         return State(members, answers, alarms)
 
@@ -148,16 +150,16 @@ class Adapter:
             return str(error)
 
     def hand_over(self, name: str, successor: str) -> None:
-        """Ask the leader, which name is, to let successor lead."""
+        """Transfer the leadership from the member `name` to `successor`."""
         client = self.connect([self.urls[name]])
         target = next((member.id for member in client.members() if member.name == successor), "")
-        with contextlib.suppress(Unsure):  # who leads is looked at in any case
+        with contextlib.suppress(Unsure):  # the caller checks the leader afterwards in any case
             client.post("maintenance/transfer-leadership", {"targetID": target})
 
 
-def made(given: Mapping[str, Any]) -> Adapter:
-    """Make it out of the option `guard`."""
-    return Adapter(given["members"], lambda endpoints: connected(given["access"], endpoints))
+def made(options: Mapping[str, Any]) -> Adapter:
+    """Create the adapter from the `guard` option."""
+    return Adapter(options["members"], lambda endpoints: connected(options["access"], endpoints))
 
 
 GUARDS = {"etcd": made}

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Is an etcd cluster as it should be? `read` asks every member, `judge` decides from one reading."""
+"""Check the health of an etcd cluster. `read` queries every member, and `find_problems` evaluates the result."""
 
 from __future__ import annotations
 
@@ -14,8 +14,7 @@ from ansible_collections.holdfast.platform.plugins.module_utils._host.run import
 
 @dataclass(frozen=True)
 class Reading:
-    """One look at the cluster: its member list, what each endpoint answered (a status, or why there is none), alarms,
-    and whether a client without a password was let in."""
+    """The member list, each endpoint's status or error, the alarms, and whether access without a password works."""
 
     members: Sequence[Member] = ()
     answers: Mapping[str, Status | str] = field(default_factory=dict)
@@ -25,56 +24,56 @@ class Reading:
 
 
 def judge(expected: Mapping[str, str], reading: Reading, *, quota: int, behind: int = 1000) -> list[str]:
-    """What is wrong, in words; empty when nothing is.
+    """Return the cluster's problems.
 
-    expected maps the names of the declared members to their client URLs. quota is the largest size of the database in
-    bytes, behind the number of log entries by which a member may trail the others.
+    expected maps the names of the declared members to their client URLs. quota is the maximum database size in bytes.
+    behind is the number of log entries by which a member may lag behind the others.
     """
     if reading.error:
-        return [f"the cluster can't be read: {reading.error}"]
+        return [f"cannot read the cluster state: {reading.error}"]
     problems = []
     known = {member.name: member for member in reading.members}
     for name, url in expected.items():
-        answer = reading.answers.get(url)
+        response = reading.answers.get(url)
         if name not in known:
             problems.append(f"{name} is not a member of the cluster")
         elif known[name].learner:
             problems.append(f"{name} is still a learner")
-        if not isinstance(answer, Status):
-            problems.append(f"{name} does not answer: {answer}")
+        if not isinstance(response, Status):
+            problems.append(f"{name} is not responding: {response}")
     problems.extend(
-        f"{name or '(not started)'} is a member, and nobody declared it" for name in known if name not in expected
+        f"{name or '(not started)'} is a member but is not declared" for name in known if name not in expected
     )
-    found = {name: reading.answers.get(url) for name, url in expected.items()}
-    statuses = {name: answer for name, answer in found.items() if isinstance(answer, Status)}
+    by_name = {name: reading.answers.get(url) for name, url in expected.items()}
+    statuses = {name: response for name, response in by_name.items() if isinstance(response, Status)}
     leaders = {status.leader for status in statuses.values()}
     if "0" in leaders:
-        problems.append("members see no leader")
+        problems.append("members report no leader")
     if len(leaders - {"0"}) > 1:
         problems.append(f"members follow different leaders: {', '.join(sorted(leaders))}")
-    newest = max((status.raft_index for status in statuses.values()), default=0)
+    highest_index = max((status.raft_index for status in statuses.values()), default=0)
     for name, status in statuses.items():
-        if newest - status.raft_index > behind:
-            problems.append(f"{name} trails by {newest - status.raft_index} log entries")
+        if highest_index - status.raft_index > behind:
+            problems.append(f"{name} lags by {highest_index - status.raft_index} log entries")
         if status.db_bytes > 0.8 * quota:
-            problems.append(f"the database of {name} fills {status.db_bytes} of {quota} bytes")
+            problems.append(f"the database of {name} uses {status.db_bytes} of {quota} bytes")
         unused = status.db_bytes - status.db_bytes_used
         if status.db_bytes > 64 * 1024 * 1024 and unused > 0.6 * status.db_bytes:
             problems.append(
-                f"{unused} of {status.db_bytes} bytes of the database of {name} hold nothing: "
-                "the timer of its maintenance gives them back within an hour"
+                f"{unused} of {status.db_bytes} bytes in the database of {name} are unused: "
+                "the maintenance timer reclaims them within an hour"
             )
         problems.extend(f"{name} reports: {error}" for error in status.errors)
     problems.extend(f"alarm {alarm}" for alarm in reading.alarms)
     if reading.open_door:
-        problems.append("a client without a password was let in: authentication is off")
+        problems.append("a client without a password was accepted: authentication is disabled")
     return problems
 
 
-def read(clients: Mapping[str, Client], stranger: Client | None) -> Reading:
-    """Ask every member for its status, and any one of them for the rest.
+def read(clients: Mapping[str, Client], anonymous: Client | None) -> Reading:
+    """Query every member for its status, and one member for the rest.
 
-    stranger is a client without user and password; None where certificates alone let in, as to the etcd of Kubernetes.
+    anonymous is a client without user and password. It is None if a certificate is enough, as in Kubernetes' etcd.
     """
     answers: dict[str, Status | str] = {}
     for url, client in clients.items():
@@ -82,19 +81,19 @@ def read(clients: Mapping[str, Client], stranger: Client | None) -> Reading:
             answers[url] = client.status()
         except Failed as error:
             answers[url] = str(error)
-    living = [client for url, client in clients.items() if isinstance(answers[url], Status)]
-    if not living:
-        return Reading(error="; ".join(str(answer) for answer in answers.values()))
+    reachable = [client for url, client in clients.items() if isinstance(answers[url], Status)]
+    if not reachable:
+        return Reading(error="; ".join(str(response) for response in answers.values()))
     try:
-        members, alarms = living[0].members(), living[0].alarms()
+        members, alarms = reachable[0].members(), reachable[0].alarms()
     except Failed as error:
         return Reading(answers=answers, error=str(error))
-    return Reading(members, answers, alarms, stranger is not None and _gets_in(stranger))
+    return Reading(members, answers, alarms, anonymous is not None and _gets_in(anonymous))
 
 
-def _gets_in(stranger: Client) -> bool:
+def _gets_in(anonymous: Client) -> bool:
     try:
-        stranger.post("auth/user/list")
+        anonymous.post("auth/user/list")
     except Failed:
         return False
     return True

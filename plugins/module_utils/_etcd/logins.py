@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""How the passwords of etcd are tried, and the key that its members sign tokens with."""
+"""Test etcd passwords and the key with which members sign tokens."""
 
 from __future__ import annotations
 
@@ -24,7 +24,7 @@ def log_in(login: Login, host: str, user: str, password: str) -> None:
 
 
 def show_token(login: Login, host: str, user: str, password: str) -> None:
-    """The password is the key that members sign tokens with; its file ends with a line break, which counts."""
+    """Test the token signing key, passed as the password. The trailing newline of its file is part of the key."""
     try:
         _client(login, host).knows(f"{password}\n", user)
     except etcd.Refused as refusal:

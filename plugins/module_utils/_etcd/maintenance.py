@@ -1,11 +1,11 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Gives the space back that an etcd cluster does not use, one member at a time, and ends a NOSPACE alarm then.
+"""Defragment an etcd cluster one member at a time, then disarm a NOSPACE alarm.
 
-The role lays this file down on the members, and a timer starts it, so that it needs only the standard library and
-etcdctl, whose ETCDCTL_* variables say how the member is reached. Only the leader does something, for all members.
-A member serves nobody while it defragments (https://etcd.io/docs/v3.5/op-guide/maintenance/).
+The role installs this file on the members and a timer runs it, so it must need only the standard library and etcdctl.
+The ETCDCTL_* variables hold the connection settings. Only the leader acts, on behalf of all members.
+A member serves no requests while it defragments (https://etcd.io/docs/v3.5/op-guide/maintenance/).
 """
 
 from __future__ import annotations
@@ -19,18 +19,18 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any
 
-SMALL = 64 * 1024 * 1024  # bytes; the space that a smaller database wastes is not worth a pause
-WASTE = 0.5  # part of the database file that holds nothing
-FULL = 0.8  # part of the quota
+SMALL = 64 * 1024 * 1024  # bytes; defragmenting a smaller database is not worth the pause
+WASTE = 0.5  # unused fraction of the database file
+FULL = 0.8  # fraction of the quota
 
 
 class Refusal(Exception):
-    """Nothing more is done; the text says why."""
+    """Maintenance is aborted; the message has the reason."""
 
 
 @dataclass(frozen=True)
 class Member:
-    """What one member says of itself: ids as numbers, sizes in bytes; error is why it says nothing."""
+    """The status of one member, with numeric IDs and sizes in bytes. error is set if the member did not respond."""
 
     endpoint: str
     id: int = 0
@@ -43,48 +43,48 @@ class Member:
 
 
 def wasteful(member: Member) -> bool:
-    """Whether the member's file is worth a pause."""
+    """Return whether the member's database has enough unused space to justify a pause."""
     return member.size > SMALL and member.size - member.used > WASTE * member.size
 
 
 def order(members: Sequence[Member], *, alarm: bool) -> list[Member]:
-    """The members to defragment, the leader last: those that waste space, all of them after an alarm.
+    """Return the members to defragment, with the leader last: the fragmented ones, or all of them after an alarm.
 
-    Raises Refusal unless every member answers and has a vote: each one is missing for a moment.
+    Raises MaintenanceError unless every member responds and is a voter, because each one is briefly unavailable.
     """
-    chosen = [member for member in members if alarm or wasteful(member)]
-    if chosen:
-        away = [f"{member.endpoint} ({member.error})" for member in members if member.error]
-        if away:
-            raise Refusal(f"a member does not answer, and no other one may pause: {', '.join(away)}")
+    selected = [member for member in members if alarm or wasteful(member)]
+    if selected:
+        unreachable = [f"{member.endpoint} ({member.error})" for member in members if member.error]
+        if unreachable:
+            raise Refusal(f"a member is not responding, so no other member can be paused: {', '.join(unreachable)}")
         joining = [member.endpoint for member in members if member.learner]
         if joining:
-            raise Refusal(f"a member is joining, and no other one may pause: {', '.join(joining)}")
-    return sorted(chosen, key=lambda member: (member.id == member.leader, member.endpoint))
+            raise Refusal(f"a member is joining, so no other member can be paused: {', '.join(joining)}")
+    return sorted(selected, key=lambda member: (member.id == member.leader, member.endpoint))
 
 
 def still_full(members: Sequence[Member], quota: int) -> list[str]:
-    """Members whose space is not enough to end the alarm, in words."""
+    """Describe the members that are still too full to disarm the alarm."""
     return [
-        f"{member.endpoint} holds {member.used} of {quota} bytes"
+        f"{member.endpoint} uses {member.used} of {quota} bytes"
         for member in members
         if member.error or member.size > FULL * quota
     ]
 
 
-def ctl(*words: str, endpoint: str = "") -> Any:
-    """Run etcdctl, at one endpoint where it is given; what it printed, as JSON where it was asked for."""
-    argv = ["etcdctl", *words]
-    # etcdctl refuses an option whose variable is set, too.
+def ctl(*arguments: str, endpoint: str = "") -> Any:
+    """Run etcdctl, optionally against one endpoint. Returns its output, decoded if JSON was requested."""
+    argv = ["etcdctl", *arguments]
+    # etcdctl rejects an option if the matching environment variable is also set.
     env = {**os.environ, **({"ETCDCTL_ENDPOINTS": endpoint} if endpoint else {})}
-    done = subprocess.run(argv, env=env, stdin=subprocess.DEVNULL, capture_output=True, text=True, check=False)
-    if done.returncode:
-        raise Refusal(f"{' '.join(argv)}: {done.stderr.strip()[-500:]}")
-    return json.loads(done.stdout) if "json" in words else done.stdout
+    result = subprocess.run(argv, env=env, stdin=subprocess.DEVNULL, capture_output=True, text=True, check=False)
+    if result.returncode:
+        raise Refusal(f"{' '.join(argv)}: {result.stderr.strip()[-500:]}")
+    return json.loads(result.stdout) if "json" in arguments else result.stdout
 
 
 def parse(endpoint: str, status: Mapping[str, Any]) -> Member:
-    """A member from its `endpoint status`."""
+    """Create a member from its `endpoint status`."""
     return Member(
         endpoint,
         id=status["header"]["member_id"],
@@ -97,31 +97,31 @@ def parse(endpoint: str, status: Mapping[str, Any]) -> Member:
 
 
 def look() -> list[Member]:
-    """Ask every member of the cluster."""
-    found = []
+    """Query every member of the cluster."""
+    members = []
     for entry in ctl("member", "list", "-w", "json")["members"]:
         urls = entry.get("clientURLs") or []
         if not urls:
-            found.append(Member(entry.get("name") or entry["peerURLs"][0], error="it never started"))
+            members.append(Member(entry.get("name") or entry["peerURLs"][0], error="it never started"))
             continue
         try:
             status = ctl("endpoint", "status", "-w", "json", endpoint=urls[0])[0]["Status"]
         except (Refusal, IndexError, KeyError) as error:
-            found.append(Member(urls[0], error=str(error)))
+            members.append(Member(urls[0], error=str(error)))
         else:
-            found.append(parse(urls[0], status))
-    return found
+            members.append(parse(urls[0], status))
+    return members
 
 
 def defragment(member: Member) -> None:
-    """Let one member defragment, and wait until it serves again."""
+    """Defragment one member, and wait until it serves requests again."""
     ctl("defrag", endpoint=member.endpoint)
-    end = time.monotonic() + 60
+    deadline = time.monotonic() + 60
     while True:
         try:
-            ctl("endpoint", "status", endpoint=member.endpoint)  # its health is bad while there is an alarm
+            ctl("endpoint", "status", endpoint=member.endpoint)  # the health check fails while an alarm is active
         except Refusal:
-            if time.monotonic() > end:
+            if time.monotonic() > deadline:
                 raise
             time.sleep(0.5)
         else:
@@ -129,7 +129,7 @@ def defragment(member: Member) -> None:
 
 
 def compact(revision: int) -> None:
-    """Drop the history before revision; a round that was cut off may have done it."""
+    """Compact the history before a revision. An interrupted run may already have done so."""
     try:
         ctl("compact", "--physical", str(revision))
     except Refusal as refusal:
@@ -138,34 +138,34 @@ def compact(revision: int) -> None:
 
 
 def disarm(members: Sequence[Member], quota: int) -> None:
-    """End the alarm when there is room again."""
+    """Disarm the alarm if there is enough free space."""
     full = still_full(members, quota)
     if full:
-        raise Refusal(f"the alarm NOSPACE stays: {'; '.join(full)}. Delete keys and start this again")
+        raise Refusal(f"the NOSPACE alarm remains active: {'; '.join(full)}. Delete keys and rerun the maintenance")
     ctl("alarm", "disarm")
-    print("the alarm NOSPACE is over")
+    print("the NOSPACE alarm was disarmed")
 
 
 def main() -> int:
-    """One round. Its exit status is 1 when something that has to be done could not be."""
+    """Run the maintenance once. The exit status is 1 if a required step could not be completed."""
     quota = int(sys.argv[1])
     try:
         own = parse("", ctl("endpoint", "status", "-w", "json")[0]["Status"])
         if not own.leader or own.id != own.leader:
-            print("the leader does it")
+            print("skipped: the leader runs the maintenance")
             return 0
         alarm = "NOSPACE" in ctl("alarm", "list")
         members = look()
-        chosen = order(members, alarm=alarm)
-        if alarm:  # without its history the database is smaller, and writes are worth more than old revisions
+        selected = order(members, alarm=alarm)
+        if alarm:  # compaction shrinks the database, and writes matter more than old revisions
             compact(own.revision)
-        for member in chosen:
+        for member in selected:
             defragment(member)
-            print(f"{member.endpoint}: defragmented, it had {member.size} bytes and used {member.used}")
+            print(f"{member.endpoint}: defragmented, previous size {member.size} bytes with {member.used} in use")
         if alarm:
             disarm(look(), quota)
     except Refusal as error:
-        print(f"etcd is not maintained: {error}", file=sys.stderr)
+        print(f"etcd maintenance failed: {error}", file=sys.stderr)
         return 1
     return 0
 

@@ -1,10 +1,10 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""How a cluster is brought back from a snapshot, in steps that can each be run again.
+"""Restore a cluster from a snapshot, in steps that can each be rerun.
 
-Prepared beside the running member, then swapped in; the first start lets in nobody from other hosts, so that what the
-snapshot says of its own time (leases, passwords) is put right before any client reads it.
+The data is prepared next to the running member, then swapped in. The first start accepts no remote clients, so that
+stale state in the snapshot (leases, passwords) is fixed before any client reads it.
 Source of the procedure: https://etcd.io/docs/v3.5/op-guide/recovery/
 """
 
@@ -37,18 +37,17 @@ from ansible_collections.holdfast.platform.plugins.module_utils._host.as_owner i
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed, run
 from ansible_collections.holdfast.platform.plugins.module_utils._host.wait import until
 
-#: What etcd has in its data directory. The directory itself stays where it is: it may be a disk's mount point, and
-#: another service's member may have its data below it.
+#: etcd's subdirectory in the data directory. The data directory itself is never moved: it may be a mount point, or
+#: contain the data of another service's member.
 MEMBER = "member"
 
-# Higher than any revision that clients have seen since the snapshot: a revision never goes back for them.
+# Exceeds any revision that clients have seen since the snapshot, so the revision never decreases for them.
 BUMP = 1000000000
 
 
 @dataclass(frozen=True)
 class Plan:
-    """The member that comes out of the snapshot: its name, peer URLs of all members by name, the token of the new
-    cluster, and the data directory that it gets in the end."""
+    """The member to restore: its name, all peer URLs by name, the new cluster token and the final data directory."""
 
     name: str
     members: Mapping[str, str]
@@ -57,17 +56,17 @@ class Plan:
 
     @property
     def prepared(self) -> Path:
-        """Where the new data wait for the swap."""
+        """The staging directory for the restored data."""
         return self.data / "restored"
 
     @property
     def aside(self) -> Path:
-        """Where the old data are kept."""
+        """The directory that keeps the previous data."""
         return self.data / f"before-{self.token.rpartition('-')[2]}"
 
 
 def arguments(plan: Plan, snapshot: Path) -> list[str]:
-    """The call of etcdutl that makes the member's data from a snapshot."""
+    """Return the etcdutl command that creates the member's data from a snapshot."""
     return [
         "etcdutl", "snapshot", "restore", str(snapshot),
         "--data-dir", str(plan.prepared),
@@ -81,30 +80,30 @@ def arguments(plan: Plan, snapshot: Path) -> list[str]:
 
 
 def hindrances(plan: Plan, snapshot: Path) -> list[str]:
-    """Say why the new data would not fit, or could not take the old ones' place."""
-    reasons = room(plan.data, 2 * snapshot.stat().st_size + 200 * 1024 * 1024)  # the database, and the first log files
+    """Return the reasons why the restored data would not fit or could not replace the current data."""
+    reasons = room(plan.data, 2 * snapshot.stat().st_size + 200 * 1024 * 1024)  # the database and the first WAL files
     if os.path.ismount(plan.data / MEMBER):
-        reasons.append(f"{plan.data / MEMBER} is a mount point, and can't be put aside: mount that disk at {plan.data}")
+        reasons.append(f"{plan.data / MEMBER} is a mount point and cannot be moved: mount that disk at {plan.data}")
     return reasons
 
 
-def prepare(plan: Plan, snapshot: Path, owner: str, *questions: Callable[[], Iterable[str]]) -> None:
-    """Make the new data beside the old ones, on the same disk; the member goes on meanwhile.
+def prepare(plan: Plan, snapshot: Path, owner: str, *checks: Callable[[], Iterable[str]]) -> None:
+    """Create the restored data next to the current data, on the same disk, while the member keeps running.
 
-    questions: what else could hinder the restore, see `tried.insist`. Raises Failed, and nothing has changed.
+    checks: additional preflight checks, see `preflight.require`. If Failed is raised, nothing has changed.
     """
-    insist("the restore", lambda: hindrances(plan, snapshot), *questions)
+    insist("the restore", lambda: hindrances(plan, snapshot), *checks)
     make_directory(plan.data, owner)
     with as_owner(plan.data):
         shutil.rmtree(plan.prepared, ignore_errors=True)
     with snapshot.open("rb") as file:
-        # Its directory is root's, so the service gets at it in this way alone.
+        # The snapshot's directory belongs to root, so the service user can only read it through a file descriptor.
         shutil.chown(snapshot, owner)
         run(arguments(plan, Path(f"/dev/fd/{file.fileno()}")), user=owner, files=[file.fileno()])
 
 
 def exchange(plan: Plan) -> None:
-    """Put the old data aside and the new ones in their place. Cut off and run again it goes on where it was."""
+    """Move the previous data aside and the restored data into place. Resumes after an interruption."""
     old, new = plan.data / MEMBER, plan.prepared / MEMBER
     with as_owner(plan.data):
         if new.exists():
@@ -115,17 +114,17 @@ def exchange(plan: Plan) -> None:
 
 
 def put_aside(data: Path, place: Path) -> None:
-    """Keep a member's data in a directory beside them, where there may be none yet."""
+    """Move a member's data into a sibling directory, which must not contain member data yet."""
     if (place / data.name).exists():
-        raise Failed(f"{place / data.name} is there, and so is {data}: look what they are")
+        raise Failed(f"both {place / data.name} and {data} exist: check their contents")
     place.mkdir(mode=0o700, exist_ok=True)
     data.rename(place / data.name)
 
 
 def swap(plan: Plan, unit: str, listen: str) -> None:
-    """Stop the member, exchange its data, and start for this host's clients alone.
+    """Stop the member, swap its data, and start it for local clients only.
 
-    Cut off and run again it goes on where it was. listen is the URL that the first start serves.
+    Resumes after an interruption. listen is the client URL for the first start.
     """
     run(["systemctl", "stop", "--", unit])
     exchange(plan)
@@ -133,13 +132,13 @@ def swap(plan: Plan, unit: str, listen: str) -> None:
 
 
 def obsolete(keys: Iterable[str], patterns: Iterable[str]) -> list[str]:
-    """The keys that match one of patterns (shell patterns of whole keys)."""
-    wanted = list(patterns)
-    return [key for key in keys if any(fnmatch.fnmatchcase(key, pattern) for pattern in wanted)]
+    """Return the keys that match one of the shell patterns. A pattern must match the entire key."""
+    globs = list(patterns)
+    return [key for key in keys if any(fnmatch.fnmatchcase(key, pattern) for pattern in globs)]
 
 
 def enter(clients: Sequence[Client]) -> Client:
-    """The first of clients that gets in: with the snapshot's password, or with today's when that was set already."""
+    """Return the first client that can log in: with the snapshot's password, or the current one if already set."""
     for client in clients:
         try:
             client.post("auth/user/list")
@@ -148,52 +147,57 @@ def enter(clients: Sequence[Client]) -> Client:
                 raise
             continue
         return client
-    raise Failed("the restored cluster takes neither the password that came with the copy nor today's")
+    raise Failed("the restored cluster accepts neither the password from the backup nor the current password")
 
 
 def settle(client: Client, *, user: str, password: str, forget: Sequence[str]) -> dict[str, Any]:
-    """Put right what the snapshot says of its own time: every lease ends, with its keys (who leads, who is there), keys
-    that match forget go, and today's administrator gets in and no other. Returns how many of each."""
+    """Clear the snapshot's stale state, and return the number of revoked leases and the deleted keys.
+
+    Revokes every lease with its keys (leader and presence keys), deletes the keys that match `forget`, and lets the
+    current administrator log in instead of the snapshot's.
+    """
     leases = client.post("lease/leases").get("leases", [])
     for lease in leases:
         end_lease(client, lease["ID"])
-    gone: list[str] = []
+    deleted: list[str] = []
     for prefix in sorted({pattern.partition("*")[0] for pattern in forget}):
-        answer = client.post("kv/range", {"key": text(prefix), "range_end": text(range_end(prefix)), "keys_only": True})
-        keys = [base64.b64decode(entry["key"]).decode(errors="replace") for entry in answer.get("kvs", ())]
-        gone += obsolete(keys, [pattern for pattern in forget if pattern.partition("*")[0] == prefix])
-    for key in sorted(set(gone)):
+        response = client.post(
+            "kv/range", {"key": text(prefix), "range_end": text(range_end(prefix)), "keys_only": True}
+        )
+        keys = [base64.b64decode(entry["key"]).decode(errors="replace") for entry in response.get("kvs", ())]
+        deleted += obsolete(keys, [pattern for pattern in forget if pattern.partition("*")[0] == prefix])
+    for key in sorted(set(deleted)):
         client.post("kv/deleterange", {"key": text(key)})
     if client.user and (client.user, client.password) != (user, password):
         if client.user != user and user not in client.post("auth/user/list").get("users", []):
-            with contextlib.suppress(Unsure):  # without the user the next request is refused
+            with contextlib.suppress(Unsure):  # if the user was not created, the next request fails
                 client.post("auth/user/add", {"name": user, "password": secrets.token_urlsafe(32)})
             client.post("auth/user/grant", {"user": user, "role": ROOT})
         client.post("auth/user/changepw", {"name": user, "password": password})
         if client.user != user:
             client.post("auth/user/changepw", {"name": client.user, "password": secrets.token_urlsafe(32)})
-    return {"leases": len(leases), "forgotten": sorted(set(gone))}
+    return {"leases": len(leases), "forgotten": sorted(set(deleted))}
 
 
 def access(path: Path) -> dict[str, str]:
-    """User and password that came with the copy. Raises Failed."""
+    """Read the user and password stored with the backup. Raises Failed."""
     try:
-        found = json.loads(path.read_text(encoding="utf-8"))
-        return {"user": found["user"], "password": found["password"]}
+        credentials = json.loads(path.read_text(encoding="utf-8"))
+        return {"user": credentials["user"], "password": credentials["password"]}
     except (OSError, ValueError, KeyError) as error:
-        raise Failed(f"{path} does not say how one gets into the restored cluster: {error}") from error
+        raise Failed(f"cannot read the credentials for the restored cluster from {path}: {error}") from error
 
 
 def wait(client: Client, seconds: float) -> None:
-    """Wait until the member at client serves reads that need a leader. Raises Failed after seconds."""
+    """Wait until the member serves linearizable reads, which need a leader. Raises Failed after `seconds`."""
 
-    def trouble() -> str:
+    def probe() -> str:
         try:
             client.members()
         except Failed as error:
             return str(error)
         return ""
 
-    reason = until(trouble, seconds)
+    reason = until(probe, seconds)
     if reason:
         raise Failed(f"the restored cluster has no leader after {seconds:g} s: {reason}")

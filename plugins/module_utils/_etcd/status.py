@@ -13,14 +13,14 @@ from ansible_collections.holdfast.platform.plugins.module_utils._status.report i
 
 
 def report(guard: Mapping[str, Any], _service: str) -> Report:
-    """Ask the member for its Raft state. Raises Failed."""
+    """Query the member's Raft state. Raises Failed."""
     status = connected(guard["access"], [guard["members"][guard["name"]]]).status()
-    leads = status.leader == status.id
+    is_leader = status.leader == status.id
     return Report(
         serving=status.leader != "0",
         problems=["no leader"] if status.leader == "0" else list(status.errors),
-        role="leader" if leads else "learner" if status.learner else "follower",
-        leader=leads,
+        role="leader" if is_leader else "learner" if status.learner else "follower",
+        leader=is_leader,
         position=status.raft_index,
         lag_unit="entries",
     )

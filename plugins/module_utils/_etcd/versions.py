@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Which version of etcd may come after which: decisions, without asking anybody."""
+"""The permitted etcd upgrade paths, as pure functions."""
 
 from __future__ import annotations
 
@@ -9,23 +9,23 @@ from collections.abc import Mapping
 
 from ansible_collections.holdfast.platform.plugins.module_utils._host.version import parse
 
-#: The patch from which a member of etcd may go to the next minor version: older ones may come up with members of an
-#: older membership (etcd #19557, #20793).
+#: The minimum patch release for an upgrade to the next minor version. From older releases, etcd may start with members
+#: from an outdated membership (etcd #19557, #20793).
 SAFE: Mapping[tuple[int, int], int] = {(3, 5): 26}
 
 
 def refusal(before: str, after: str) -> str:
-    """Why a member of etcd may not go from one version (a tag of its image) to another; empty when it may."""
+    """Return why etcd cannot be upgraded between two versions (image tags), or an empty string if it can."""
     old, new = parse(before), parse(after)
     if new < old:
-        return f"etcd has {before}, and never goes back to {after}"
+        return f"etcd is at {before} and cannot be downgraded to {after}"
     if new[:2] == old[:2]:
         return ""
     if new[0] != old[0] or new[1] != old[1] + 1:
-        return f"etcd goes one minor version at a time, not from {before} to {after}"
-    least = SAFE.get(old[:2], 0)
-    if old[2] < least:
-        return f"etcd {before} can't safely become {after}: bring it to {old[0]}.{old[1]}.{least} first"
+        return f"etcd must be upgraded one minor version at a time, not from {before} to {after}"
+    min_patch = SAFE.get(old[:2], 0)
+    if old[2] < min_patch:
+        return f"etcd {before} cannot be safely upgraded to {after}: upgrade to {old[0]}.{old[1]}.{min_patch} first"
     return ""
 
 

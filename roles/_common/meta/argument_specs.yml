@@ -1,38 +1,38 @@
 ---
 argument_specs:
   figures:
-    short_description: Tell Prometheus what only the controller knows
-    description: The age of secrets, rotations under way, and copies that were proven.
+    short_description: Export the controller's metrics to Prometheus
+    description: Covers the age of secrets, rotations in progress, and backups that passed a restore test.
     options: {}
   copied:
-    short_description: Copy a cluster into its repositories
-    description: The member whose turn it is makes the copy. Leaves its figures in the fact recorded_figures.
+    short_description: Back up a cluster to its repositories
+    description: The responsible member takes the backup. Stores the statistics in the fact recorded_figures.
     options:
       copied_service:
-        description: The service, whose backup settings lie on the host under its name.
+        description: The service. Its backup settings are stored under this name on the host.
         type: str
         required: true
       copied_figures:
-        description: Figures of the copy's manifest that are recorded.
+        description: Statistics from the backup's manifest to record.
         type: list
         elements: str
         required: true
   recorded:
-    short_description: Carry out a verb of a service and leave evidence of it
+    short_description: Run an operation of a service and record it in the audit log
     description: >-
-      Records the start and the end, with the reason when it failed. The verb leaves its figures in the fact recorded_figures, set in a task that
-      runs once.
+      Records the start and the end, with the cause of any failure. The operation stores its statistics in the fact recorded_figures, which it sets in
+      a run_once task.
     options:
       recorded_service:
-        description: The service; its role has the verb.
+        description: The service whose role implements the operation.
         type: str
         required: true
       recorded_verb:
-        description: The verb, a file of the role's tasks.
+        description: The operation, which is the name of a task file in the role.
         type: str
         required: true
   turn:
-    short_description: One host's turn in a rolling reboot, a rolling restart or a switchover
+    short_description: Process one host in a rolling reboot, a rolling restart or a switchover
     description: Records the start and the end in the audit log, and fails if the host's members do not recover.
     options:
       turn_operation:
@@ -49,36 +49,36 @@ argument_specs:
         type: int
         required: true
   silenced:
-    short_description: Let the Alertmanagers tell nobody of what is expected
-    description: From whichever of their hosts answers. Nothing happens at a site without any.
+    short_description: Silence expected alerts in Alertmanager
+    description: Runs on any reachable Alertmanager host. Does nothing if the site has no Alertmanager.
     options:
       silenced_labels:
-        description: What the alerts are about, as the module silence takes it.
+        description: Labels of the alerts to silence, in the format of the silence module.
         type: dict
         required: true
       silenced_state:
-        description: Whether they are to be silent (present), or people are told again (absent).
+        description: Whether to create the silence (present) or expire it (absent).
         type: str
         default: present
       silenced_for:
-        description: How long.
+        description: Duration of the silence.
         type: str
         default: 1h
       silenced_why:
-        description: The reason that others see. Only silences that have it end by absent, if it is given.
+        description: The comment on the silence. If set, absent expires only silences with this comment.
         type: str
       silenced_needed:
-        description: Whether it is a failure when no Alertmanager answers.
+        description: Whether to fail if no Alertmanager responds.
         type: bool
         default: false
   upgraded:
-    short_description: Upgrade the members of a cluster one at a time, the leader last
+    short_description: Upgrade the members of a cluster one at a time, with the leader last
     description: >-
-      After the module upgrade has fetched what is due. Defaults of the module (module_defaults) say of which service, which packages and under
-      which guard. Leaves its figures in the fact recorded_figures.
+      Run this after the upgrade module has downloaded the pending packages. The service, the packages and the guard come from module_defaults.
+      Stores the statistics in the fact recorded_figures.
     options:
       upgraded_leads:
-        description: Whether this member led its cluster when its packages were fetched.
+        description: Whether this member was the leader when its packages were downloaded.
         type: bool
         required: true
       upgraded_members:
@@ -87,12 +87,12 @@ argument_specs:
         elements: str
         required: true
   verified:
-    short_description: Verify a service, and keep what is wrong for the end of the run
+    short_description: Verify a service, and collect its problems for the end of the run
     description: >-
-      A failure does not end the run for the host, so that its other services are asked as well. The playbook `verify` tells all reasons, the fact
-      verify_wrong, in its last play.
+      A failure does not end the run for the host, so its other services are also verified. The last play of the `verify` playbook reports all
+      problems from the fact verify_wrong.
     options:
       verified_service:
-        description: The service; its role has the verb verify.
+        description: The service whose role implements the verify operation.
         type: str
         required: true

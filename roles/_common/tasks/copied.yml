@@ -1,16 +1,16 @@
 ---
-# A copy of a cluster, by whichever member's turn it is; the others leave it to that one.
-- name: Copy the cluster into its repositories
+# The responsible member backs up the cluster; the others do nothing.
+- name: Back up the cluster to its repositories
   holdfast.platform.restic:
     settings: "/etc/holdfast/backup/{{ copied_service }}/settings.json"
     state: made
   any_errors_fatal: true
   register: __common_copied
 
-- name: Make sure that there is a copy
+- name: Check that a backup was taken
   ansible.builtin.assert:
     that: __common_copies | length > 0
-    fail_msg: no member of this run leads the cluster, so nobody made a copy; run it for all members (without --limit)
+    fail_msg: no backup was taken because no member in this run is the leader; rerun for all members (without --limit)
     quiet: true
   when: not ansible_check_mode
   run_once: true
@@ -18,7 +18,7 @@
     __common_copies: >-
       {{ ansible_play_hosts | map('extract', hostvars, '__common_copied') | select('defined') | selectattr('repositories') }}
 
-- name: Record what was done
+- name: Record the backup statistics
   ansible.builtin.set_fact:
     recorded_figures: "{{ __common_figures | combine(__common_own) }}" # noqa: var-naming[no-role-prefix]
   when: not ansible_check_mode

@@ -1,6 +1,6 @@
 ---
-# Into a file that the host's node exporter reads. No change of the site: it tells of those.
-- name: Tell Prometheus what only the controller knows
+# Writes a file for the host's node exporter. Never reported as changed, because the metrics only describe changes to the site.
+- name: Export the controller's metrics to Prometheus
   holdfast.platform.bundle:
     name: figures
     root: "{{ role_path }}/figures"

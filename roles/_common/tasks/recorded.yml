@@ -1,7 +1,7 @@
 ---
-# Evidence around a verb: what began, what came of it, on every way out that Ansible leaves. A run that is killed, or that loses all of its
-# hosts, leaves a start without an end.
-- name: Record the start
+# Records an operation's start and outcome in the audit log, on every exit path that Ansible allows. A run that is killed, or that loses all of its
+# hosts, leaves a start record without an end record.
+- name: Record the start of the operation
   holdfast.platform.evidence:
     operation: "{{ recorded_verb }}"
     service: "{{ recorded_service }}"
@@ -10,20 +10,20 @@
   register: __common_started
   run_once: true
 
-# A host that does not answer is the verb's to judge: removing a dead member is no failure.
-- name: Let the hosts witness the start
+# The operation decides whether an unreachable host is an error: removing a dead member is not a failure.
+- name: Witness the start record on the hosts
   holdfast.platform.evidence:
     state: witnessed
   ignore_unreachable: true
   register: __common_witnessed
 
-- name: Begin without what is left of an earlier operation
+- name: Reset the facts of the previous operation
   ansible.builtin.set_fact:
     recorded_figures: {}  # noqa: var-naming[no-role-prefix]
     __common_follower: {}
     __common_failed: ""
 
-# Members go down on purpose, one by one. Who is to hear of it is at the keyboard; the silence ends by itself when the run is killed.
+# Members are stopped on purpose, one at a time, and the operator is watching the run. If the run is killed, the silence expires.
 - name: Silence the service's alerts
   ansible.builtin.include_tasks: silenced.yml
   when: &silent recorded_verb in ['upgrade', 'restore', 'remove']
@@ -31,26 +31,26 @@
     silenced_labels: {service: "{{ recorded_service }}"}
     silenced_why: "{{ recorded_verb }}"
 
-- name: Carry it out
+- name: Run the operation and capture any failure
   block:
-    - name: Carry out the verb
+    - name: Run the operation
       ansible.builtin.include_role:
         name: "{{ recorded_role }}"
         tasks_from: "{{ recorded_verb }}.yml"
   rescue:
-    - name: Keep the reason
+    - name: Save the cause of the failure
       ansible.builtin.set_fact:
         __common_failed: >-
           {{ (ansible_failed_task | default({'name': recorded_verb})).name }}: {{ (ansible_failed_result | default({})).msg | default('failed') }}
 
-- name: Let its alerts through again
+- name: Expire the silence of the service's alerts
   ansible.builtin.include_tasks: silenced.yml
   when: *silent
   vars:
     <<: *silence
     silenced_state: absent
 
-- name: Record the end
+- name: Record the end of the operation
   holdfast.platform.evidence:
     id: "{{ __common_started.id }}"
     operation: "{{ recorded_verb }}"
@@ -70,12 +70,12 @@
       | dict2items | selectattr('value') | items2dict }}
   run_once: true
 
-- name: Let the hosts witness the end
+- name: Witness the end record on the hosts
   holdfast.platform.evidence:
     state: witnessed
   ignore_unreachable: true
 
-- name: Fail where it failed
+- name: Fail the hosts on which the operation failed
   ansible.builtin.fail:
-    msg: "{{ recorded_verb }} of {{ recorded_service }} failed here, which is recorded as operation {{ __common_started.id }}"
+    msg: "{{ recorded_verb }} of {{ recorded_service }} failed on this host; the audit log records it as operation {{ __common_started.id }}"
   when: __common_failed | length > 0

@@ -1,6 +1,6 @@
 ---
-# One host's turn in a reboot, restart or switchover, with its record in the audit log.
-- name: Record the start
+# Processes one host in a reboot, restart or switchover, and records that in the audit log.
+- name: Record the start of the operation
   holdfast.platform.evidence:
     operation: "{{ turn_operation }}"
     service: "{{ turn_plan.service }}"
@@ -14,7 +14,7 @@
       ansible.builtin.include_tasks:
         file: turn/{{ 'switchover' if turn_operation == 'switchover' else 'outage' }}.yml
   rescue:
-    - name: Keep the cause of the failure
+    - name: Save the cause of the failure
       ansible.builtin.set_fact:
         __common_cause: "{{ ansible_failed_task.name }}: {{ ansible_failed_result.msg | default('failed') }}"
 
@@ -22,7 +22,7 @@
       ansible.builtin.include_tasks: turn/abort.yml
       when: turn_operation != 'switchover'
 
-- name: Record the end
+- name: Record the end of the operation
   holdfast.platform.evidence:
     id: "{{ __common_started.id }}"
     operation: "{{ turn_operation }}"
@@ -34,5 +34,5 @@
 
 - name: Stop the operation
   ansible.builtin.fail:
-    msg: The {{ turn_operation }} stopped at {{ inventory_hostname }}. The same command resumes it.
+    msg: The {{ turn_operation }} stopped at {{ inventory_hostname }}. Rerun the same command to resume.
   when: __common_cause is defined

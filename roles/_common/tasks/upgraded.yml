@@ -1,11 +1,11 @@
 ---
-# Members of a cluster, one at a time, the leader last. What is due was fetched; defaults of the module `upgrade` say of which service.
-- name: Make sure that the leader does not go before others
+# Upgrades the members one at a time, with the leader last. The packages are already downloaded; the service comes from the `upgrade` module defaults.
+- name: Refuse to upgrade the leader before the other members
   ansible.builtin.assert:
     that: __common_absent | length == 0
     fail_msg: >-
-      {{ inventory_hostname }} leads, and is upgraded last; {{ __common_absent | join(', ') }} takes no part in this run. Nothing was upgraded: run it
-      without --limit, which leaves alone what is up to date
+      {{ inventory_hostname }} is the leader and must be upgraded last, but {{ __common_absent | join(', ') }} is not part of this run. Nothing was
+      upgraded: rerun without --limit; members that are up to date are skipped
     quiet: true
   when: upgraded_leads
   any_errors_fatal: true
@@ -18,10 +18,10 @@
   when: not upgraded_leads
   register: __common_follower
 
-- name: Make sure that all followers are done
+- name: Check that all followers were upgraded
   ansible.builtin.assert:
     that: __common_undone | length == 0
-    fail_msg: "the leader stays as it is, because these members could not be upgraded: {{ __common_undone | join(', ') }}"
+    fail_msg: "the leader was not upgraded, because these members could not be upgraded: {{ __common_undone | join(', ') }}"
     quiet: true
   vars:
     __common_undone: >-
@@ -35,7 +35,7 @@
   when: upgraded_leads
   register: __common_leader
 
-- name: Tell what was done
+- name: Report the upgrade results
   ansible.builtin.import_tasks: told.yml
   vars:
     told_results: >-

@@ -1,5 +1,5 @@
 ---
-# Of the entry point `turn`.
+# Variables of the `turn` entry point.
 __common_turn: "{{ turn_plan.turns[inventory_hostname] }}"  # noqa: var-naming[no-role-prefix]
 __common_services: "{{ [turn_plan.service] | select | list }}"  # noqa: var-naming[no-role-prefix]
 __common_silenced: >-  # noqa: var-naming[no-role-prefix]

@@ -1,35 +1,35 @@
 ---
 # Members
 # -------
-# Inventory group that holds the members of this cluster.
+# Inventory group that contains the members of this cluster.
 etcd_group: etcd
 
-# Hosts that are members: `name`, `address`, `zone` and `fqdn` each.
+# The member hosts, each with `name`, `address`, `zone` and `fqdn`. Defaults to the hosts in `etcd_group`.
 etcd_members: "{{ lookup('holdfast.platform.hosts', etcd_group) }}"
 
-# Name of the cluster. It keeps two clusters apart that reach each other; it can't change once the cluster is formed.
+# Name of the cluster. It separates clusters that can reach each other, and cannot be changed after the bootstrap.
 etcd_cluster_name: "{{ site_name | default('holdfast') }}-{{ etcd_group }}"
 
 # Ports
 # -----
-# Port for clients.
+# Port for client connections.
 etcd_client_port: "{{ lookup('holdfast.platform.port', 'etcd', 'client') }}"
 
-# Port for the other members.
+# Port for peer connections between members.
 etcd_peer_port: "{{ lookup('holdfast.platform.port', 'etcd', 'peer') }}"
 
 # Timing
 # ------
-# Milliseconds between heartbeats. Rule of the etcd tuning guide: 0.5 to 1.5 times the largest round trip between two members;
-# raise it together with the election timeout on links between sites.
+# Heartbeat interval in milliseconds. The etcd tuning guide recommends 0.5 to 1.5 times the longest round trip between two members.
+# Raise it together with `etcd_election_timeout` when zones or sites are far apart.
 etcd_heartbeat_interval: 100
 
-# Milliseconds without a heartbeat before a follower stands for election; at least 10 heartbeats.
+# Milliseconds without a heartbeat before a follower starts an election. Must be at least 10 heartbeat intervals.
 etcd_election_timeout: 1000
 
 # Storage
 # -------
-# Largest size of the database, in bytes. etcd stops writing when it is reached.
+# Maximum database size in bytes. etcd refuses writes when the database reaches it.
 etcd_quota_backend_bytes: 2147483648
 
 # How long old revisions are kept.
@@ -40,57 +40,58 @@ etcd_snapshot_count: 10000
 
 # Users
 # -----
-# The administrator of today, and its password.
+# Name and password of the administrator. The name changes with each rotation.
 etcd_root_user: "{{ lookup('holdfast.platform.user', 'etcd/root', 'root') }}"
 etcd_root_password: "{{ lookup('holdfast.platform.secret', 'etcd/root') }}"
 
-# Key that signs the tokens of clients that have logged in; all members have the same.
+# Key that signs client auth tokens. It is the same on all members.
 etcd_token_key: "{{ lookup('holdfast.platform.secret', 'etcd/token') }}"
 
-# Other users: `name`, `password` (without one it may not log in), `prefixes` (what they may read and write) and `forget` (patterns
-# of keys that a restore leaves out) each. By default the services of the inventory that the catalogue calls clients of etcd.
+# Users other than the administrator, each with `name`, `password` (without one, the user cannot log in), `prefixes` (key prefixes that it can read
+# and write) and `forget` (patterns of keys that a restore excludes). Defaults to one user for each service of the site that uses etcd.
 etcd_users: "{{ lookup('holdfast.platform.clients', 'etcd') }}"
 
 # Backup
 # ------
-# Where copies go: `name`, `address`, `port`, `user`, `known_hosts` and `every` (seconds between two copies) of each repository. An empty list makes no backups.
+# Backup repositories, each with `name`, `address`, `port`, `user`, `known_hosts` and `every` (the backup interval in seconds).
+# An empty list disables backups. Defaults to the site's backup stores.
 etcd_backup_repositories: "{{ lookup('holdfast.platform.backup_repositories', 'etcd') }}"
 
-# Passphrase of the repositories, and the key that their hosts know the members by.
+# Passphrase that encrypts the backups, and the private key with which the members log in to the backup stores.
 etcd_backup_passphrase: "{{ lookup('holdfast.platform.secret', 'etcd/backup') }}"
 etcd_backup_ssh_key: "{{ lookup('holdfast.platform.secret', 'etcd/backup_ssh') }}"
 
-# When a copy is made, as systemd.time(7) writes it.
+# Backup schedule, as a systemd.time(7) calendar expression.
 etcd_backup_calendar: hourly
 
-# How many copies are kept of each period.
+# Number of backups to keep for each period.
 etcd_backup_keep: {hourly: 24, daily: 7, weekly: 4, monthly: 12}
 
 # Restore
 # -------
-# Copy that the verb `restore` takes: its id, or a time (the newest copy before it); empty is the newest.
+# Backup to restore: a backup ID, or a time (the latest backup before it). An empty string selects the latest backup.
 # `holdfast restore etcd --to TIME` sets it.
 etcd_restore_time: ""
 
-# Keys that a restored cluster does not have, as shell patterns: they tell who may lead, and tell it of the copy's time.
-# What its clients hold by leases goes in any case.
+# Keys that a restore excludes, as shell patterns, such as stale keys that decide who can become the leader.
+# Keys attached to a lease are always excluded. Defaults to the `forget` patterns of `etcd_users`.
 etcd_restore_forget: "{{ etcd_users | map(attribute='forget', default=[]) | flatten | unique }}"
 
 # Rotation
 # --------
-# Phase that the verb `rotate` carries out; playbooks/rotate.yml sets it.
+# Phase that the `rotate` operation performs; playbooks/rotate.yml sets it.
 etcd_rotation_phase: "{{ rotation_phase | default('added') }}"
 
-# Whether the controller that is at work on one is known to be dead; `holdfast rotate SECRET -e rotate_take_over=true` sets it.
+# Whether to break the lock of a rotation whose controller is known to be dead; `holdfast rotate SECRET -e rotate_take_over=true` sets it.
 etcd_rotation_take_over: "{{ rotate_take_over | default(false) }}"
 
-# Whether certificates that are old get their successors; `holdfast rotate --due` sets it.
+# Whether to renew certificates that are due for renewal; `holdfast rotate --due` sets it.
 etcd_rotation_due: "{{ rotate_due | default(false) }}"
 
 # Removal
 # -------
-# Member that the verb `remove` takes out of the cluster, dead or alive; `holdfast remove HOST` sets it.
+# Member that the `remove` operation removes from the cluster, whether it is up or down; `holdfast remove HOST` sets it.
 etcd_remove_member: "{{ remove_host | default('') }}"
 
-# Whether the removed member's data are deleted, too. They are kept otherwise.
+# Whether to also delete the removed member's data. By default, the data is kept.
 etcd_remove_data: false

@@ -1,41 +1,41 @@
 ---
 argument_specs:
   main:
-    short_description: Form an etcd cluster or keep it as declared
+    short_description: Bootstrap or reconcile an etcd cluster
     description: The variables of defaults/main.yml, with their types.
     options:
       etcd_group:
-        description: Inventory group that holds the members of this cluster.
+        description: Inventory group that contains the members of this cluster.
         type: str
         default: etcd
       etcd_members:
-        description: 'Hosts that are members: name, address, zone and fqdn each. By default those of etcd_group.'
+        description: The member hosts, each with name, address, zone and fqdn. Defaults to the hosts in etcd_group.
         type: list
         elements: dict
       etcd_cluster_name:
-        description: Name of the cluster. It keeps two clusters apart that reach each other; it can't change once the cluster
-          is formed.
+        description: Name of the cluster. It separates clusters that can reach each other, and cannot be changed after the
+          bootstrap.
         type: str
         default: <site_name | default('holdfast')>-<etcd_group>
       etcd_client_port:
-        description: Port where clients connect.
+        description: Port for client connections.
         type: int
         default: 2379
       etcd_peer_port:
-        description: Port where the members talk to each other.
+        description: Port for peer connections between members.
         type: int
         default: 2380
       etcd_heartbeat_interval:
-        description: Milliseconds between heartbeats, 0.5 to 1.5 times the longest round trip between two members. Raise it
-          together with etcd_election_timeout when zones are far from each other.
+        description: Heartbeat interval in milliseconds. The etcd tuning guide recommends 0.5 to 1.5 times the longest round
+          trip between two members. Raise it together with etcd_election_timeout when zones or sites are far apart.
         type: int
         default: 100
       etcd_election_timeout:
-        description: Milliseconds without a heartbeat after which members choose another leader; at least 10 heartbeats.
+        description: Milliseconds without a heartbeat before a follower starts an election. Must be at least 10 heartbeat intervals.
         type: int
         default: 1000
       etcd_quota_backend_bytes:
-        description: Largest size of the database, in bytes. etcd stops writing when it is reached.
+        description: Maximum database size in bytes. etcd refuses writes when the database reaches it.
         type: int
         default: 2147483648
       etcd_auto_compaction_retention:
@@ -47,7 +47,7 @@ argument_specs:
         type: int
         default: 10000
       etcd_root_user:
-        description: Name of the administrator; it changes with each rotation.
+        description: Name of the administrator. The name changes with each rotation.
         type: str
         default: lookup('holdfast.platform.user', 'etcd/root', 'root')
       etcd_root_password:
@@ -56,24 +56,24 @@ argument_specs:
         no_log: true
         default: lookup('holdfast.platform.secret', 'etcd/root')
       etcd_token_key:
-        description: Key that signs the tokens of clients that have logged in; all members have the same.
+        description: Key that signs client auth tokens. It is the same on all members.
         type: str
         no_log: true
         default: lookup('holdfast.platform.secret', 'etcd/token')
       etcd_users:
-        description: 'Users beside the administrator: name, password (without one it may not log in), prefixes (of keys that
-          it may read and write) and forget (patterns of keys that a restore leaves out) each. By default one for each service
-          of the site that uses etcd.'
+        description: Users other than the administrator, each with name, password (without one, the user cannot log in), prefixes
+          (key prefixes that it can read and write) and forget (patterns of keys that a restore excludes). Defaults to one user
+          for each service of the site that uses etcd.
         type: list
         elements: dict
         no_log: false
       etcd_backup_repositories:
-        description: 'Where copies go: name, address, port, user, known_hosts and every (seconds between two copies) of each
-          store. An empty list makes no backups. By default the site''s backup stores.'
+        description: Backup repositories, each with name, address, port, user, known_hosts and every (the backup interval in
+          seconds). An empty list disables backups. Defaults to the site's backup stores.
         type: list
         elements: dict
       etcd_backup_passphrase:
-        description: Passphrase that encrypts the copies.
+        description: Passphrase that encrypts the backups.
         type: str
         no_log: true
         default: lookup('holdfast.platform.secret', 'etcd/backup')
@@ -83,11 +83,11 @@ argument_specs:
         no_log: true
         default: lookup('holdfast.platform.secret', 'etcd/backup_ssh')
       etcd_backup_calendar:
-        description: When a copy is made, as systemd.time(7) writes it.
+        description: Backup schedule, as a systemd.time(7) calendar expression.
         type: str
         default: hourly
       etcd_backup_keep:
-        description: How many copies are kept of each period.
+        description: Number of backups to keep for each period.
         type: dict
         default:
           hourly: 24
@@ -95,16 +95,16 @@ argument_specs:
           weekly: 4
           monthly: 12
       etcd_restore_time:
-        description: 'Copy that the verb restore takes: its id, or a time (the newest copy before it); empty is the newest.'
+        description: 'Backup to restore: a backup ID, or a time (the latest backup before it). An empty string selects the latest backup.'
         type: str
         default: ''
       etcd_restore_forget:
-        description: Keys that a restore leaves out, as shell patterns. Keys that belong to a lease are always left out. By
-          default those that etcd_users name under forget.
+        description: Keys that a restore excludes, as shell patterns, such as stale keys that decide who can become the leader.
+          Keys attached to a lease are always excluded. Defaults to the forget patterns of etcd_users.
         type: list
         elements: str
       etcd_rotation_phase:
-        description: Phase that the verb rotate carries out.
+        description: Phase that the rotate operation performs.
         type: str
         choices:
           - added
@@ -114,42 +114,42 @@ argument_specs:
           - retired
         default: added
       etcd_rotation_take_over:
-        description: Whether the controller that is at work on a rotation is known to be dead.
+        description: Whether to break the lock of a rotation whose controller is known to be dead.
         type: bool
         default: false
       etcd_rotation_due:
-        description: Whether certificates that are old get their successors.
+        description: Whether to renew certificates that are due for renewal.
         type: bool
         default: false
       etcd_remove_member:
-        description: Member that the verb remove takes out of the cluster, dead or alive; holdfast remove HOST sets it.
+        description: Member that the remove operation removes from the cluster, whether it is up or down; holdfast remove HOST sets it.
         type: str
         default: remove_host | default('')
       etcd_remove_data:
-        description: Whether the removed member's data are deleted, too. They are kept otherwise.
+        description: Whether to also delete the removed member's data. By default, the data is kept.
         type: bool
         default: false
   verify:
     short_description: Check an etcd cluster
-    description: Reads only. Takes the variables of the entry point main.
+    description: Read-only. Takes the variables of the main entry point.
     options: {}
   backup:
-    short_description: Copy an etcd cluster now
-    description: Takes the variables of the entry point main. What the timer on the members does every hour.
+    short_description: Back up an etcd cluster now
+    description: Takes the variables of the main entry point. Takes the same backup as the hourly timer on the members.
     options: {}
   restore:
-    short_description: Bring an etcd cluster back from a copy
-    description: Takes the variables of the entry point main. All members at once; their old data are kept aside.
+    short_description: Restore an etcd cluster from a backup
+    description: Takes the variables of the main entry point. Restores all members at once, and keeps their previous data.
     options: {}
   rotate:
-    short_description: The part of an etcd cluster in a rotation
-    description: Takes the variables of the entry point main. Can be run any number of times.
+    short_description: Perform a rotation phase on an etcd cluster
+    description: Takes the variables of the main entry point. Safe to rerun.
     options: {}
   upgrade:
-    short_description: Bring the packages of an etcd cluster to their newest versions
-    description: Takes the variables of the entry point main. A copy first, then one member at a time, the leader last.
+    short_description: Upgrade the packages of an etcd cluster to their latest versions
+    description: Takes the variables of the main entry point. Takes a backup, then upgrades one member at a time, with the leader last.
     options: {}
   remove:
-    short_description: Take a member out of an etcd cluster
-    description: Takes the variables of the entry point main. The member may be dead, or gone from the inventory.
+    short_description: Remove a member from an etcd cluster
+    description: Takes the variables of the main entry point. The member may be down, or no longer in the inventory.
     options: {}

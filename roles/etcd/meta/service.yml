@@ -1,5 +1,5 @@
 ---
-# What the rest of the house knows of etcd.
+# The descriptor of etcd, for the rest of the collection.
 tier: data
 kind: quorum
 after: [base]
@@ -11,7 +11,7 @@ flows:
   - {from: etcd, to: peer}
 secrets:
   root: {length: 32, rotation: alternate}
-  token: {length: 64, rotation: replace}    # signs logins of one minute; in force with a member's restart
+  token: {length: 64, rotation: replace}    # signs one-minute auth tokens; takes effect when a member restarts
 certificates:
   etcd: {owner: etcd, group: etcd, usage: [server, client], ports: [client, peer]}
 metrics: {port: client, path: /metrics}

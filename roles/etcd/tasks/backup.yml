@@ -1,6 +1,6 @@
 ---
-# The leader makes the copy; the others leave it to it.
-- name: Copy the cluster
+# The leader takes the backup; the others do nothing.
+- name: Back up the etcd cluster
   ansible.builtin.import_role:
     name: holdfast.platform._common
     tasks_from: copied.yml

@@ -1,16 +1,16 @@
 ---
-# etcd itself refuses less than five heartbeats, after the file was written (etcd.io, Tuning).
-- name: Check the timing
+# etcd itself rejects fewer than five heartbeats, but only after the file has been written (etcd.io, Tuning).
+- name: Validate the election timeout
   ansible.builtin.assert:
     that: etcd_election_timeout >= 10 * etcd_heartbeat_interval
-    fail_msg: etcd_election_timeout is {{ etcd_election_timeout }} ms; it has to be at least 10 * etcd_heartbeat_interval = {{ 10 * etcd_heartbeat_interval }}
+    fail_msg: etcd_election_timeout is {{ etcd_election_timeout }} ms; it must be at least 10 * etcd_heartbeat_interval = {{ 10 * etcd_heartbeat_interval }}
     quiet: true
 
 - name: Install the packages
   holdfast.platform.packages:
     names: "{{ __etcd_packages }}"
 
-# etcd reads certificate and key at each handshake, and whom it trusts once.
+# etcd reloads its certificate and key for each handshake, but reads the trusted CAs only at startup.
 - name: Issue the certificates
   holdfast.platform.certificate:
     service: etcd
@@ -19,26 +19,26 @@
 - name: Apply the configuration
   ansible.builtin.import_tasks: main/files.yml
 
-- name: Run the cluster
+- name: Start and configure the cluster
   module_defaults:
     group/holdfast.platform.etcd: "{{ __etcd_access }}"
   block:
-    - name: Ask the live cluster about this member
+    - name: Query the membership state of this host
       holdfast.platform.etcd_member:
         name: "{{ inventory_hostname }}"
         peer_url: "{{ __etcd_peer_url }}"
         data_dir: "{{ __etcd_data }}"
       register: __etcd_member
 
-    - name: Form the cluster or join it
+    - name: Bootstrap or join the cluster
       ansible.builtin.include_tasks: main/form.yml
       when: __etcd_member.standing != 'member'
 
-    - name: Run the member
+    - name: Start or restart the member
       holdfast.platform.member:
         service: etcd
         units: "{{ __etcd_units }}"
-        # A member that has just formed or joined has started with the files as they are.
+        # A member that has just bootstrapped or joined already started with the current files.
         effects: "{{ __etcd_bundle.effects | combine({} if __etcd_member.standing == 'member' else {__etcd_unit: 'none'}) }}"
         bundles: [etcd]
         ready:
@@ -55,8 +55,8 @@
         users: "{{ etcd_users }}"
       run_once: true
 
-    # The timer waits for the next full hour.
-    - name: Make the first copy
+    # The timer first fires at the next full hour.
+    - name: Take the initial backup
       holdfast.platform.restic:
         settings: "{{ __etcd_backup }}/settings.json"
         state: begun

@@ -1,11 +1,11 @@
 ---
-- name: Go on with whoever answers
+- name: Continue with the reachable members only
   ansible.builtin.import_role:
     name: holdfast.platform._common
     tasks_from: leaving.yml
   vars: {leaving_key: etcd_remove_member}
 
-- name: Take it out of the cluster
+- name: Remove the member from the cluster
   holdfast.platform.etcd_member:
     state: absent
     name: "{{ etcd_remove_member }}"
@@ -19,30 +19,30 @@
   run_once: true
   register: __etcd_left
 
-- name: Make sure that the name was one
+- name: Check that the member name is known
   ansible.builtin.assert:
     that: __etcd_left.changed or etcd_remove_member in etcd_members | map(attribute='name')
     fail_msg: >-
-      etcd_remove_member is {{ etcd_remove_member }}, which neither the inventory nor the cluster knows; nothing was done. Known:
+      etcd_remove_member is {{ etcd_remove_member }}, which is in neither the inventory nor the cluster; nothing was changed. Known members:
       {{ etcd_members | map(attribute='name') | union(__etcd_left.members) | sort | join(', ') }}
     quiet: true
   run_once: true
 
-# It is no member any more, so nobody has to be asked.
-- name: Stop it on its host
+# The host is no longer a member, so no guard is needed.
+- name: Stop etcd on the removed host
   holdfast.platform.member:
     service: etcd
     units: "{{ __etcd_units }}"
     state: stopped
   when: inventory_hostname == etcd_remove_member
 
-- name: Delete its data
+- name: Delete the removed member's data
   ansible.builtin.file:
     path: "{{ __etcd_data }}"
     state: absent
   when: [inventory_hostname == etcd_remove_member, etcd_remove_data | bool]
 
-- name: Record what was done
+- name: Record the result of the removal
   ansible.builtin.set_fact:
     recorded_figures: # noqa: var-naming[no-role-prefix]
       member: "{{ etcd_remove_member }}"

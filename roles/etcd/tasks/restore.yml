@@ -1,19 +1,19 @@
 ---
-# Everything is fetched, checked and made ready beside the running members; then all of them change at once. A run that was cut
-# off is run again from its beginning: what it left behind is a cluster that serves nobody yet, or the old one.
-- name: Make sure that all members take part
+# The backup is downloaded, verified and prepared while the members run; then all members switch at once. Rerun an interrupted restore from the
+# start: it leaves either the old cluster or a new one that serves no clients yet.
+- name: Check that all members are part of this run
   ansible.builtin.assert:
     that: __etcd_absent | length == 0
     fail_msg: >-
-      {{ __etcd_absent | join(', ') }} does not take part in this run. A cluster is restored on all its members at once: bring them back,
-      or take them out of the inventory.
+      {{ __etcd_absent | join(', ') }} is not part of this run. A cluster must be restored on all members at once: recover the missing members,
+      or remove them from the inventory.
     quiet: true
   vars:
     __etcd_absent: "{{ etcd_members | map(attribute='name') | difference(ansible_play_hosts) }}"
   run_once: true
   any_errors_fatal: true
 
-- name: Choose the copy
+- name: Select the backup
   holdfast.platform.restic:
     settings: "{{ __etcd_backup }}/settings.json"
     state: chosen
@@ -22,13 +22,13 @@
   any_errors_fatal: true
   register: __etcd_chosen
 
-- name: Remember when it began
+- name: Record the start time and generate the cluster token
   ansible.builtin.set_fact:
     __etcd_begin: "{{ now(utc=true).timestamp() }}"
     __etcd_token: "{{ etcd_cluster_name }}-{{ now(utc=true).strftime('%Y%m%dT%H%M%S') }}"
   run_once: true
 
-- name: Bring the cluster back
+- name: Restore the cluster
   module_defaults:
     holdfast.platform.etcd_restore: >-
       {{ __etcd_access | combine({
@@ -44,12 +44,12 @@
     group/holdfast.platform.etcd: "{{ __etcd_access | combine({'endpoints': [__etcd_here]}) }}"
   any_errors_fatal: true
   block:
-    - name: Fetch and check the copy, and make the new data
+    - name: Download and verify the backup, and prepare the restored data
       holdfast.platform.etcd_restore:
         state: prepared
       register: __etcd_prepared
 
-    - name: Note when clients lose the cluster
+    - name: Record the start time of the outage
       ansible.builtin.set_fact:
         __etcd_outage: "{{ now(utc=true).timestamp() }}"
       run_once: true
@@ -58,7 +58,7 @@
       holdfast.platform.etcd_restore:
         state: swapped
 
-    - name: Put right what the copy says of its own time
+    - name: Clear stale leases, keys and passwords from the restored data
       holdfast.platform.etcd_restore:
         state: settled
       run_once: true
@@ -74,7 +74,7 @@
       holdfast.platform.etcd_restore:
         state: opened
 
-- name: Record what was done
+- name: Record the restore statistics
   ansible.builtin.set_fact:
     recorded_figures: # noqa: var-naming[no-role-prefix]
       copy: "{{ __etcd_chosen.chosen.id[:8] }}"
@@ -87,7 +87,7 @@
       keys: "{{ __etcd_prepared.figures['keys'] }}"
   run_once: true
 
-- name: Say what was done
+- name: Show the restore statistics
   ansible.builtin.debug:
     var: recorded_figures
   run_once: true

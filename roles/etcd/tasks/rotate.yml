@@ -1,13 +1,13 @@
 ---
-# The cluster accepts what the secrets' versions say: of a user that alternates both in the middle of a rotation.
-- name: Keep other controllers out
+# The secret versions determine which credentials the cluster accepts. During a rotation, both accounts of an alternating user are valid.
+- name: Lock out other controllers
   holdfast.platform.rotation:
     state: fenced
     owner: "{{ item }}"
     take_over: "{{ etcd_rotation_take_over }}"
   loop: "{{ __etcd_rotating | map('split', '/') | map('first') | unique }}"
 
-- name: Accept what is used now and next
+- name: Reconcile the users with the current and new passwords
   holdfast.platform.etcd_auth:
     administrators: "{{ __etcd_administrators }}"
     users: "{{ etcd_users }}"
@@ -16,7 +16,7 @@
   when: __etcd_rotating | length > 0 and etcd_rotation_phase in ['added', 'retired']
   run_once: true
 
-- name: Try the new values from here
+- name: Test the new credentials from this host
   holdfast.platform.credentials:
     state: accepted
     credentials: "{{ __etcd_new }}"
@@ -24,12 +24,12 @@
   vars:
     __etcd_new: "{{ lookup('holdfast.platform.credentials', __etcd_logins, phase='verified', version='next') }}"
 
-- name: Let the programs of this member use the new values
+- name: Switch this member's scripts to the new credentials
   ansible.builtin.import_tasks: main/files.yml
   when: "__etcd_rotating | intersect(['etcd/root', 'etcd/backup']) | length > 0 and etcd_rotation_phase == 'switched'"
 
-# The repositories know both passphrases before the members use the new one, and the old one until they all do.
-- name: Open the repositories of the backups with what is used now and next
+# The repositories accept both passphrases before any member uses the new one, and keep the old one until all members have switched.
+- name: Update the passphrases of the backup repositories
   holdfast.platform.restic_keys:
     service: etcd
     settings: "{{ __etcd_backup }}/settings.json"
@@ -37,7 +37,7 @@
   when: "'etcd/backup' in __etcd_rotating and __etcd_backups"
   throttle: 1
 
-- name: Make sure that the old values are refused
+- name: Verify that the old credentials are rejected
   holdfast.platform.credentials:
     state: refused
     credentials: "{{ __etcd_old }}"
@@ -45,12 +45,12 @@
   vars:
     __etcd_old: "{{ lookup('holdfast.platform.credentials', __etcd_logins, phase='retired', version='retired') }}"
 
-# Members know one key of tokens, and take another one by a restart, one after the other. A client whose token another member signed logs in anew.
-- name: Follow the site's CA, the backup stores and the key of tokens
+# A member has only one token key, so a new key needs a rolling restart. A client whose token was signed with a different key logs in again.
+- name: Apply changes to the site CA, the backup store keys and the token key
   ansible.builtin.include_tasks: main.yml
   when: __etcd_follows
 
-- name: Make sure that all members have the new key of tokens
+- name: Verify that all members have the new token key
   holdfast.platform.credentials:
     state: accepted
     credentials: "{{ __etcd_signing }}"

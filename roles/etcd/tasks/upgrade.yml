@@ -1,6 +1,6 @@
 ---
-# Newest packages: a copy of the data first, then the followers, the leader last, one at a time. Run again, it goes on where it was cut off.
-- name: Make sure that the cluster is whole
+# Takes a backup, then upgrades one member at a time, with the leader last. An interrupted upgrade resumes when it is rerun.
+- name: Check that the cluster is healthy
   holdfast.platform.etcd_health:
     members: "{{ dict(etcd_members | map(attribute='name') | zip(__etcd_access.endpoints)) }}"
     quota: "{{ etcd_quota_backend_bytes }}"
@@ -8,7 +8,7 @@
     group/holdfast.platform.etcd: "{{ __etcd_access }}"
   run_once: true
 
-- name: Upgrade member by member
+- name: Perform a rolling upgrade
   module_defaults:
     holdfast.platform.upgrade:
       service: etcd
@@ -16,13 +16,13 @@
       units: "{{ __etcd_units }}"
       guard: "{{ __etcd_guard }}"
   block:
-    - name: Fetch what is due
+    - name: Download the pending packages
       holdfast.platform.upgrade:
         state: fetched
       register: __etcd_due
 
-    # A newer version may write its data so that the older one can't read them: there is no way back but a copy.
-    - name: Copy the cluster before its packages change
+    # A newer version may write data that the older one cannot read, so a backup is the only rollback.
+    - name: Back up the cluster before the upgrade
       ansible.builtin.include_tasks: backup.yml
       when: [__etcd_backups, __etcd_newer | length > 0]
       vars:

@@ -1,8 +1,8 @@
 ---
-# Each is checked whatever the one before has found.
-- name: Check cluster and copies
+# The backups are checked even if the cluster check fails.
+- name: Check the cluster and its backups
   block:
-    # A linearizable read needs a leader and a majority; every member is asked over TLS, as a client would.
+    # A linearizable read needs a leader and a quorum. Every member is queried over TLS, as a client would.
     - name: Check the cluster
       holdfast.platform.etcd_health:
         members: "{{ dict(etcd_members | map(attribute='name') | zip(__etcd_access.endpoints)) }}"
@@ -10,8 +10,8 @@
       module_defaults:
         group/holdfast.platform.etcd: "{{ __etcd_access }}"
   always:
-    # One member asks for all: the repositories are the same. The timer of each member is a unit that base watches.
-    - name: Check the copies
+    # One member is enough, because all use the same repositories. The base role monitors each member's timer unit.
+    - name: Check the backups
       holdfast.platform.restic:
         settings: "{{ __etcd_backup }}/settings.json"
         state: verified

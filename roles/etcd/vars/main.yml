@@ -1,11 +1,11 @@
 ---
-# What this role calls things on the distributions that it knows.
+# Package and unit names on the supported distributions.
 __etcd_packages: [etcd-server, etcd-client, restic, openssh-client]
 __etcd_unit: etcd.service
 
-# Not the package's own directory: what a package made at its installation is never taken for a member.
+# Not the package's default directory, so that data created during installation is never mistaken for a member's.
 __etcd_data: /var/lib/etcd/holdfast
-# Read by systemd for commands of root's too, so it lies where the service can't write.
+# systemd also reads this file for commands that run as root, so the service must not be able to write it.
 __etcd_first_start: /var/lib/holdfast/etcd/first-start.env
 __etcd_pki: /etc/holdfast/pki/etcd
 __etcd_backup: /etc/holdfast/backup/etcd
@@ -18,16 +18,16 @@ __etcd_interpreter: "#!/usr/bin/python3\n"
 __etcd_backups: "{{ etcd_backup_repositories | length > 0 }}"
 __etcd_units: "{{ [__etcd_unit, __etcd_maintenance_timer] + ([__etcd_backup_timer] if __etcd_backups else []) }}"
 
-# Which unit runs which package; what belongs to no service (ssh) comes with the distribution's own updates.
+# The unit that runs each package. Packages that belong to no service (ssh) get the distribution's own updates.
 __etcd_package_units: >-
   {{ {'etcd-server': __etcd_unit, 'etcd-client': __etcd_maintenance_timer} | combine({'restic': __etcd_backup_timer} if __etcd_backups else {}) }}
 
-# The files whose settings differ. The programs are the collection's own code: what is tested is what runs.
+# Files with non-default settings. The scripts are the collection's own code, so the tested code is what runs.
 __etcd_files: "{{ __etcd_own_files | combine(__etcd_backup_declared | holdfast.platform.backup_files) }}"
 __etcd_own_files:
   /etc/holdfast/etcd/etcdctl.env: {mode: "0600", unit: null, effect: none}
   /etc/holdfast/etcd/token.key: {mode: "0600", owner: etcd, group: etcd}
-  # Counts from the next start on, and is worth none.
+  # Takes effect at the next start, and does not justify a restart.
   /etc/systemd/system/etcd.service.d/10-holdfast.conf: {effect: none}
   /etc/systemd/system/holdfast-maintain-etcd.*: {unit: "{{ __etcd_maintenance_timer }}", effect: restart}
   /usr/local/lib/holdfast/etcd/maintain:
@@ -35,11 +35,11 @@ __etcd_own_files:
   /usr/local/lib/holdfast/etcd/snapshot:
     {mode: "0755", unit: null, effect: none, content: "{{ __etcd_interpreter ~ lookup('ansible.builtin.file', __etcd_sources ~ '/_etcd/snapshot.py') }}\n"}
 
-# This host, and how the cluster is reached.
+# This host, and the cluster's connection settings.
 __etcd_self: "{{ etcd_members | selectattr('name', 'equalto', inventory_hostname) | first }}"
 __etcd_peer_url: "https://{{ __etcd_self.address }}:{{ etcd_peer_port }}"
 
-# Members that are not empty, or not part of this run. In check mode a new host lacks the certificate to ask them with: it would join them.
+# Members that have data or are not part of this run. In check mode, a new host has no certificate to query them, and is assumed to join them.
 __etcd_elsewhere: >-
   {{ etcd_members | map(attribute='name') | difference(ansible_play_hosts | map('extract', hostvars)
   | selectattr('__etcd_member.standing', 'defined') | selectattr('__etcd_member.standing', 'equalto', 'unformed')
@@ -54,12 +54,12 @@ __etcd_login:
   password: "{{ etcd_root_password }}"
 __etcd_access: "{{ __etcd_login | combine({'endpoints': etcd_members | holdfast.platform.endpoints(etcd_client_port)}) }}"
 
-# Administrators: two names, of which one may log in outside of a rotation.
+# The two administrator accounts. Outside of a rotation, only one can log in.
 __etcd_administrators: >-
   {{ (lookup('holdfast.platform.user', 'etcd/root', 'root', all=true) | rejectattr('name', 'equalto', etcd_root_user)
       + [{'name': etcd_root_user, 'password': etcd_root_password}]) | sort(attribute='name') }}
 
-# The secrets whose rotation is at the phase that is carried out: the cluster's own and its clients'.
+# The secrets of the cluster and its clients that are in the current rotation phase.
 __etcd_rotating: "{{ lookup('holdfast.platform.rotating', 'etcd', etcd_rotation_phase) }}"
 __etcd_logins:
   - {secret: etcd/root, user: root, own: true, login: "{{ __etcd_login_at | combine({'kind': 'etcd'}) }}"}
@@ -67,7 +67,7 @@ __etcd_logins:
 __etcd_login_at: >-
   {{ __etcd_login | combine({'hosts': __etcd_access.endpoints}) | dict2items | rejectattr('key', 'in', ['user', 'password']) | items2dict }}
 
-# Who may stop when: the cluster's lock lies in the cluster itself.
+# The guard for stopping members. The cluster lock is stored in the cluster itself.
 __etcd_guard:
   kind: etcd
   name: "{{ inventory_hostname }}"
@@ -76,20 +76,20 @@ __etcd_guard:
   access: "{{ __etcd_login }}"
   lock: "{{ __etcd_access | combine({'prefix': '/holdfast/etcd/guard/'}) }}"
 
-# The member as programs of this host reach it: also while it is closed to others.
+# The member's URL for local clients, which also works while it is closed to remote ones.
 __etcd_here: "https://127.0.0.1:{{ etcd_client_port }}"
 
-# How etcdctl reaches it. For the environment of programs and for files of root's alone.
+# etcdctl connection settings, for script environments and root-only files.
 __etcd_ctl:
   ETCDCTL_ENDPOINTS: "{{ __etcd_here }}"
   ETCDCTL_COMMAND_TIMEOUT: 120s
-  ETCDCTL_DIAL_TIMEOUT: 60s            # a login is part of it, and takes seconds on a busy host
+  ETCDCTL_DIAL_TIMEOUT: 60s            # includes the login, which takes seconds on a busy host
   ETCDCTL_CACERT: "{{ __etcd_access.ca }}"
   ETCDCTL_CERT: "{{ __etcd_access.certificate }}"
   ETCDCTL_KEY: "{{ __etcd_access.key }}"
   ETCDCTL_USER: "{{ etcd_root_user }}:{{ etcd_root_password }}"
 
-# What is copied, how, and where to.
+# The backup definition: source, method and repositories.
 __etcd_backup_declared:
   service: etcd
   title: etcd
@@ -103,8 +103,8 @@ __etcd_backup_declared:
   calendar: "{{ etcd_backup_calendar }}"
   keep: "{{ etcd_backup_keep | holdfast.platform.typed('etcd_backup_keep') }}"
 
-# Whether files change in this phase: certificates and trusted roots, those of the site's CA or all that are old, keys for the backup stores, or the
-# key of tokens.
+# Whether files change in this phase: certificates and trusted roots (for a rotation of the site CA, or all that are due), backup store keys, or the
+# token key.
 __etcd_follows: >-
   {{ (etcd_rotation_phase in ['added', 'switched', 'retired']
        and (lookup('holdfast.platform.rotating', 'pki', etcd_rotation_phase)

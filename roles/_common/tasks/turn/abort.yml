@@ -1,6 +1,6 @@
 ---
-# After a failed turn. The host may be gone, so its alerts must fire, and its clusters must be free to replace its data. A drained node stays cordoned.
-- name: End the silence of the host
+# Cleanup after a failure. The host may be lost, so its alerts must fire and its clusters must be able to replace its data. A drained node stays cordoned.
+- name: Expire the silence of the host's alerts
   ansible.builtin.include_tasks: ../silenced.yml
   vars:
     silenced_labels: "{{ __common_silenced }}"

@@ -1,12 +1,12 @@
 ---
-# A service's own tasks/switchover.yml, if this host is its leader.
+# Runs a service's own tasks/switchover.yml if this host is its leader.
 - name: Check whether the host is the leader of {{ __common_led.key }}
   holdfast.platform.status: &status
     services: ["{{ __common_led.key }}"]
     timeout: 20
   register: __common_before
 
-- name: Move the leader
+- name: Transfer the leadership
   when: __common_before.host.members[__common_led.key].leader | default(false, true)
   block:
     - name: Run the switchover of {{ __common_led.key }}

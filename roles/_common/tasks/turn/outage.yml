@@ -1,5 +1,5 @@
 ---
-# Take the host, or its member of one service, down and bring it back. After an interruption the part that is done is skipped.
+# Reboots the host or restarts its member of one service, and waits for recovery. After an interruption, the completed part is skipped.
 - name: Take the members down
   when: not __common_turn.done
   module_defaults:
@@ -16,8 +16,8 @@
       loop: "{{ __common_turn.peers.values() | flatten | unique }}"
       register: __common_peers
 
-    # After another host's turn, a cluster may still be catching up.
-    - name: Wait until every service can spare the host
+    # A cluster may still be catching up after the previous host's outage.
+    - name: Wait until every service tolerates losing the host
       holdfast.platform.rollout:
         step: check
         peers: "{{ __common_turn.peers }}"
@@ -30,7 +30,7 @@
         silenced_labels: "{{ __common_silenced }}"
         silenced_why: "{{ turn_operation }}"
 
-    - name: Begin the maintenance of the services
+    - name: Put the services into maintenance mode
       ansible.builtin.include_role:
         name: "{{ __common_role }}"
         tasks_from: maintenance.yml
@@ -40,7 +40,7 @@
         maintenance_state: begin
         maintenance_serving: "{{ turn_plan.serving }}"
 
-    - name: Move the leaders of services with their own switchover
+    - name: Run the service-specific switchovers
       ansible.builtin.include_tasks: handover.yml
       loop: "{{ __common_turn.switchover | dict2items }}"
       loop_control: {loop_var: __common_led}
@@ -53,15 +53,15 @@
         healthy: "{{ __common_turn.healthy }}"
       register: __common_down
 
-- name: Bring the members back
+- name: Return the members to service
   module_defaults:
     holdfast.platform.rollout: *rollout
   block:
-    - name: Wait until the members serve and are in sync
+    - name: Wait until the members are ready and in sync
       holdfast.platform.rollout:
         step: recover
 
-    - name: End the maintenance of the services
+    - name: Take the services out of maintenance mode
       ansible.builtin.include_role:
         name: "{{ __common_role }}"
         tasks_from: maintenance.yml
@@ -71,7 +71,7 @@
         maintenance_state: end
         maintenance_serving: "{{ turn_plan.serving }}"
 
-    - name: End the silence of the host
+    - name: Expire the silence of the host's alerts
       ansible.builtin.include_tasks: ../silenced.yml
       vars:
         <<: *silence
@@ -85,7 +85,7 @@
         silenced_for: 2m
         silenced_why: recovery
 
-    - name: Remove the pending turn from the host
+    - name: Clear the pending operation on the host
       holdfast.platform.rollout:
         step: finish
 

@@ -5,7 +5,7 @@
   vars:
     __common_led: {key: "{{ turn_plan.service }}", value: "{{ turn_plan.role }}"}
 
-- name: Move the leader under the cluster's lock
+- name: Transfer the leadership under the cluster lock
   holdfast.platform.rollout:
     step: switchover
     services: "{{ __common_services }}"

@@ -1,5 +1,5 @@
 ---
-# As a learner, which gets its vote once it has caught up. A join that was cut off goes on here.
+# The host joins as a learner and is promoted once it has caught up. An interrupted join resumes here.
 - name: Join the live cluster
   holdfast.platform.etcd_member:
     state: present
@@ -10,18 +10,18 @@
   when: __etcd_joins
   throttle: 1
 
-# Members of a new cluster start together. A host whose neighbours have data, but do not answer, must never found a second cluster.
-- name: Make sure that no member has data
+# The members of a new cluster start together. A host must never bootstrap a second cluster while its peers have data but are unreachable.
+- name: Refuse to bootstrap if another member has data
   ansible.builtin.assert:
     that: __etcd_elsewhere | length == 0
     fail_msg: >-
-      {{ inventory_hostname }} is empty and no etcd member with a leader answers, but these members have data or are not part of this run:
+      {{ inventory_hostname }} has no data and no etcd member with a leader responds, but these members have data or are not part of this run:
       {{ __etcd_elsewhere | join(', ') }}.
-      A new cluster is formed by all its members in one run (without --limit); an old one first needs its majority back.
+      To bootstrap a new cluster, run for all members at once (without --limit). An existing cluster must first regain its quorum.
     quiet: true
   when: not __etcd_joins
 
-- name: Make sure that no older cluster can be had back
+- name: Refuse to bootstrap if backups of a previous cluster exist
   holdfast.platform.restic:
     settings: "{{ __etcd_backup }}/settings.json"
     state: vacant
@@ -29,7 +29,7 @@
   when: [not __etcd_joins, __etcd_backups]
   run_once: true
 
-- name: Form the cluster
+- name: Bootstrap the cluster
   holdfast.platform.etcd_member:
     state: formed
     name: "{{ inventory_hostname }}"
