@@ -1,4 +1,4 @@
 ---
-# PostgreSQL across three zones: what clients see, and what they see when a zone dies.
+# PostgreSQL across three zones, tested as a client, both in normal operation and during a zone loss.
 scenario:
   name: postgresql

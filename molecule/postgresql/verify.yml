@@ -2,5 +2,5 @@
 - name: Verify the site
   ansible.builtin.import_playbook: ../../playbooks/verify.yml
 
-- name: Look from outside
+- name: Run the black-box tests
   ansible.builtin.import_playbook: ../shared/testinfra.yml

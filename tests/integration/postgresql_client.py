@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""PostgreSQL of a running lab as tests see it: a client on the application host, and what Patroni says. Fixtures."""
+"""Fixtures for PostgreSQL in a running lab: a client on the application host, and Patroni's view of the cluster."""
 
 from __future__ import annotations
 
@@ -26,16 +26,16 @@ Cluster = Callable[[], dict[str, dict[str, Any]]]
 
 @pytest.fixture(scope="session")
 def secret(lab: RunningLab) -> Secret:
-    """Reads a secret of the lab's site, as its owner would."""
+    """Return a function that reads a secret of the lab's site, as its owner would."""
 
     return cache(lab.secret)
 
 
 @pytest.fixture(scope="session")
 def psql(lab: RunningLab) -> Psql:
-    """Runs a statement as an application would: from the application host, over verified TLS, with a password.
+    """Return a function that runs SQL as an application: from its host, over verified TLS, with a password.
 
-    `user` is the role; who logs in is the one of its users whose turn it is.
+    `user` is the role. The login uses whichever of its alternating users is current.
     """
     credential = cache(lab.credential)
     lab.ssh(CLIENT_HOST, "command -v psql || sudo apt-get -qy install postgresql-client python3-psycopg2 >/dev/null")
@@ -55,13 +55,13 @@ def psql(lab: RunningLab) -> Psql:
 
 @pytest.fixture
 def cluster(lab: RunningLab) -> Cluster:
-    """Patroni's view of the members by name, asked of whichever member answers."""
+    """Return a function that gets Patroni's view of the members by name, from the first member that responds."""
 
     def read() -> dict[str, dict[str, Any]]:
         for host in ("data-a1", "data-b1", "data-c1"):
-            answer = lab.ssh(host, "sudo patronictl -c /etc/patroni/config.yml list -f json", check=False)
-            if answer.returncode == 0:
-                return {member["Member"]: member for member in json.loads(answer.stdout)}
-        raise AssertionError("no member answers")
+            result = lab.ssh(host, "sudo patronictl -c /etc/patroni/config.yml list -f json", check=False)
+            if result.returncode == 0:
+                return {member["Member"]: member for member in json.loads(result.stdout)}
+        raise AssertionError("no member responds")
 
     return read

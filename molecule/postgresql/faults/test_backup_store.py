@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A store that is down or full: the other one takes what comes, the check names it, and nothing blocks the database."""
+"""When a backup store is down or full, the other takes the backups, verify reports it, and nothing blocks writes."""
 
 from __future__ import annotations
 
@@ -37,7 +37,7 @@ def store_down(lab: RunningLab, store: str = DOWN) -> Iterator[None]:
 
 @contextmanager
 def hold(lab: RunningLab, host: str, size: int) -> Iterator[None]:
-    """Let so many bytes of WAL wait for a store that is down."""
+    """Temporarily set how many bytes of WAL are queued for a store that is down."""
     old = lab.run(host, f"cat {SETTINGS}")
     lab.run(host, f"cat > {SETTINGS}", stdin=json.dumps({**json.loads(old), "hold": size}))
     try:
@@ -55,7 +55,7 @@ def labels(lab: RunningLab, store: str) -> list[str]:
 
 
 def switch(lab: RunningLab, host: str) -> str:
-    """Write a little, end the WAL segment, and return its name."""
+    """Write a WAL record, switch the segment, and return its name."""
     sql = "SELECT pg_logical_emit_message(true, 'test', 'x'), pg_walfile_name(pg_switch_wal())"
     return as_postgres(lab, host, f'psql -XAtq -F " " -c "{sql}"').split()[1]
 
@@ -80,26 +80,28 @@ def test_the_next_backup_goes_to_the_other_store_and_the_check_says_so(lab: Runn
 
 def test_wal_waits_for_a_store_and_then_goes_on_without_it(lab: RunningLab) -> None:
     host = leader(lab)
-    marks = "ls /var/lib/postgresql/17/holdfast/pg_wal/archive_status | grep -c ready || true"
+    count_ready = "ls /var/lib/postgresql/17/holdfast/pg_wal/archive_status | grep -c ready || true"
 
-    def held() -> str:
+    def last_archived() -> str:
         return str(report(lab)[OTHER]["archive"][0]["max"])
 
     with store_down(lab), hold(lab, host, 3 << 24):
         first = switch(lab, host)
         eventually(
-            lambda: held() >= first, 120, "the other store has the segment while it waits for the one that is down"
+            lambda: last_archived() >= first,
+            120,
+            "the other store has the segment while it is queued for the one that is down",
         )
-        assert int(lab.run(host, marks)) >= 1
+        assert int(lab.run(host, count_ready)) >= 1
         assert lab.run(host, f"cat {STATE}/missed.json 2>/dev/null || true").strip() in ("", "{}")
         last = [switch(lab, host) for _ in range(4)][-1]
-        eventually(lambda: int(lab.run(host, marks)) == 0, 240, "nothing waits any more")
-        assert held() >= last
+        eventually(lambda: int(lab.run(host, count_ready)) == 0, 240, "the WAL queue is empty")
+        assert last_archived() >= last
         assert list(json.loads(lab.run(host, f"cat {STATE}/missed.json"))) == [DOWN]
 
     check = lab.play(VERIFY, "--tags", "postgresql")
     assert f"store {DOWN} misses WAL from" in check.stdout
-    # The timer's next look makes a copy there, and with it the store is whole again.
+    # The timer's next run backs up to that store, which makes it healthy again.
     lab.run(host, "systemctl start holdfast-postgresql-backup@due.service", timeout=300)
     assert "every store" not in lab.run(host, f"runuser -u postgres -- {PROGRAM} report")
     assert lab.run(host, f"cat {STATE}/missed.json").strip() == "{}"
@@ -124,22 +126,22 @@ def test_an_account_that_is_full_is_refused_and_the_check_says_so(lab: RunningLa
 
 
 def test_a_backup_leaves_most_of_the_throughput(lab: RunningLab) -> None:
-    """Prints figures: what a machine that many share shows in seconds is no promise of another one's."""
+    """Print the throughput without asserting on it, because timings on a shared machine do not carry over to others."""
     host = leader(lab)
     as_postgres(lab, host, "createdb bench && " + PGBENCH + " -q -i -s 20 bench", check=False)
-    copies = "while :; do systemctl start holdfast-postgresql-backup@now.service; done"
+    backup_loop = "while :; do systemctl start holdfast-postgresql-backup@now.service; done"
     try:
-        found: dict[bool, list[float]] = {False: [], True: []}
-        for backing in (False, True) * 3:
-            if backing:
-                lab.run(host, f"systemd-run -q --unit=holdfast-test-copies bash -c '{copies}'")
-            said = as_postgres(lab, host, f"{PGBENCH} -n -c 4 -T 8 bench")
-            found[backing].append(float(re.search(r"tps = ([\d.]+)", said)[1]))
-            if backing:
+        rates: dict[bool, list[float]] = {False: [], True: []}
+        for backing_up in (False, True) * 3:
+            if backing_up:
+                lab.run(host, f"systemd-run -q --unit=holdfast-test-copies bash -c '{backup_loop}'")
+            output = as_postgres(lab, host, f"{PGBENCH} -n -c 4 -T 8 bench")
+            rates[backing_up].append(float(re.search(r"tps = ([\d.]+)", output)[1]))
+            if backing_up:
                 lab.run(host, "systemctl stop holdfast-test-copies")
-                eventually(lambda: not copying(lab, host), 120, "the copy is done")
-        without, during = (sorted(found[backing])[1] for backing in (False, True))
-        print(f"\ntransactions/s: {found[False]} without, {found[True]} during backups; median {during / without:.0%}")
+                eventually(lambda: not copying(lab, host), 120, "the backup has finished")
+        without, during = (sorted(rates[backing_up])[1] for backing_up in (False, True))
+        print(f"\ntransactions/s: {rates[False]} without, {rates[True]} during backups; median {during / without:.0%}")
         assert during > 0
     finally:
         as_postgres(lab, host, "dropdb --force bench")

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What the stores are for: nothing acknowledged is lost with the members, with one store, or by a new cluster."""
+"""Backups keep every acknowledged write after the loss of all members or one store, and after a new bootstrap."""
 
 from __future__ import annotations
 
@@ -20,12 +20,12 @@ pytestmark = pytest.mark.full
 
 
 def leader(cluster: Cluster) -> str:
-    """The leader of a cluster whose members are all in service."""
+    """Wait until all members are healthy, and return the leader."""
     return next(name for name, member in whole(cluster).items() if member["Role"] == "Leader")
 
 
 def keep(lab: RunningLab, host: str, row: str) -> None:
-    """Commit a row, and see its WAL in some store."""
+    """Commit a row, and wait until its WAL is archived in at least one store."""
     sql(lab, host, "CREATE TABLE IF NOT EXISTS app.copied (what text)")
     sql(lab, host, f"INSERT INTO app.copied VALUES ('{row}')")
     segment = switch(lab, host)
@@ -46,7 +46,7 @@ def rows(lab: RunningLab, host: str) -> list[str]:
 
 
 def lose(lab: RunningLab) -> None:
-    """All members lose their data, and etcd what it knows of them: hosts that are installed anew."""
+    """Wipe all members' data and their state in etcd, as if the hosts were reinstalled."""
     for name in MEMBERS:
         lab.run(name, f"systemctl stop patroni && rm -rf {DATA}")
     lab.run(MEMBERS[0], "patronictl -c /etc/patroni/config.yml remove lab", stdin="lab\nYes I am aware\n")
@@ -58,16 +58,16 @@ def test_a_store_that_was_down_in_a_failover_hides_nothing_from_a_restore(lab: R
     sql(lab, first, "DROP TABLE IF EXISTS app.copied")
     keep(lab, first, "1-before")
     with ExitStack() as stack:
-        stack.enter_context(store_down(lab, "backup-b1"))  # the one with the newest copy
+        stack.enter_context(store_down(lab, "backup-b1"))  # the store with the latest backup
         for host in MEMBERS:
             stack.enter_context(hold(lab, host, 0))
         keep(lab, first, "2-store-down")
         lab.stop(first)
 
-        def other() -> str:
+        def new_leader() -> str:
             return next(name for name, member in cluster().items() if member["Role"] == "Leader" and name != first)
 
-        keep(lab, str(eventually(other, 120, "another member leads")), "3-after-the-failover")
+        keep(lab, str(eventually(new_leader, 120, "another member is the leader")), "3-after-the-failover")
         lab.start(first)
     lose(lab)
     restored(lab)
@@ -76,8 +76,8 @@ def test_a_store_that_was_down_in_a_failover_hides_nothing_from_a_restore(lab: R
 
 def test_a_member_that_was_away_for_long_follows_again(lab: RunningLab, cluster: Cluster) -> None:
     host = leader(cluster)
-    away = next(name for name in MEMBERS if name != host)
-    lab.run(away, "systemctl stop patroni")
+    replica = next(name for name in MEMBERS if name != host)
+    lab.run(replica, "systemctl stop patroni")
     sql(lab, host, "CREATE TABLE IF NOT EXISTS app.copied (what text)")
     sql(lab, host, "INSERT INTO app.copied VALUES ('while it was away')")
     needed = switch(lab, host)
@@ -86,7 +86,7 @@ def test_a_member_that_was_away_for_long_follows_again(lab: RunningLab, cluster:
 
     def removed() -> bool:
         # Patroni drops an absent member's slot after half an hour. Until then it recreates it, at the last checkpoint.
-        slot = away.replace("-", "_")
+        slot = replica.replace("-", "_")
         sql(
             lab,
             host,
@@ -96,10 +96,10 @@ def test_a_member_that_was_away_for_long_follows_again(lab: RunningLab, cluster:
         return needed not in lab.run(host, f"ls {DATA}/pg_wal").split()
 
     eventually(removed, 120, "the leader removes the WAL that the replica needs")
-    lab.run(away, "systemctl start patroni")
+    lab.run(replica, "systemctl start patroni")
     whole(cluster)
-    assert f'restored log file "{needed}"' in lab.run(away, "journalctl -u patroni")
-    assert "while it was away" in sql(lab, away, "SELECT what FROM app.copied")
+    assert f'restored log file "{needed}"' in lab.run(replica, "journalctl -u patroni")
+    assert "while it was away" in sql(lab, replica, "SELECT what FROM app.copied")
 
 
 def test_no_cluster_is_founded_beside_the_copies_of_one_that_nobody_gave_up(lab: RunningLab, cluster: Cluster) -> None:
@@ -118,13 +118,13 @@ def test_no_cluster_is_founded_beside_the_copies_of_one_that_nobody_gave_up(lab:
     assert rows(lab, leader(cluster)) == ["old"]
 
     lose(lab)
-    founded = lab.play(SITE, "--tags", "postgresql", "--extra-vars", f"site_give_up=postgresql/{old}")
-    assert founded.returncode == 0, founded.stdout
+    bootstrapped = lab.play(SITE, "--tags", "postgresql", "--extra-vars", f"site_give_up=postgresql/{old}")
+    assert bootstrapped.returncode == 0, bootstrapped.stdout
     assert sql(lab, leader(cluster), "SELECT system_identifier FROM pg_control_system()") != old
-    assert all(store["backups"] for store in report(lab).values()), "the first copies are made"
+    assert all(store["backups"] for store in report(lab).values()), "every store has an initial backup"
     first = min(store["backups"][-1]["timestamp"]["start"] for store in report(lab).values())
     failed = sql(lab, leader(cluster), "SELECT extract(epoch FROM last_failed_time) FROM pg_stat_archiver")
-    assert float(failed or 0) < first, "every store takes WAL before the first copy waits for it"
+    assert float(failed or 0) < first, "every store accepts WAL before the initial backup waits for it"
     assert lab.play(VERIFY, "--tags", "postgresql").returncode == 0
 
     restored(lab, set=label)

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What only one member has on its disk shows before somebody needs it on another one."""
+"""A locale or extension that is missing on some members is reported before it is needed there."""
 
 from __future__ import annotations
 
@@ -19,11 +19,11 @@ LOCALE = "de_DE.UTF-8"
 
 
 def says(lab: RunningLab, *words: str) -> None:
-    """A verify fails, and tells all of it in one run."""
+    """Assert that verify fails and reports all the given strings in one run."""
     result = lab.play(VERIFY, "--tags", "postgresql")
     assert result.returncode != 0
-    said = " ".join(result.stdout.split())
-    assert [word for word in words if word not in said] == [], said[-5000:]
+    output = " ".join(result.stdout.split())
+    assert [word for word in words if word not in output] == [], output[-5000:]
 
 
 @pytest.mark.full
@@ -31,15 +31,15 @@ def test_what_only_one_member_has(lab: RunningLab) -> None:
     service = PostgreSQL(lab)
     first = service.leader()
     one, other = sorted(host for host in service.members if host != first)
-    # Packages of a container come without the sources of locales.
+    # Container images do not include the locale sources.
     lab.run(first, f"apt-get -qy install locales >/dev/null; localedef -i de_DE -f UTF-8 {LOCALE}", timeout=300)
     lab.run(first, f"patronictl -c /etc/patroni/config.yml restart lab {first} --force")
-    eventually(lambda: not service.trouble(), 60, "the members are back")
+    eventually(lambda: not service.trouble(), 60, "the members are healthy again")
     more = {"more": {"locale": LOCALE, "extensions": ["pg_trgm"]}}
-    wanted = {"postgresql_databases": lab.evaluated("hostvars[groups['postgresql'][0]].postgresql_databases") | more}
+    variables = {"postgresql_databases": lab.evaluated("hostvars[groups['postgresql'][0]].postgresql_databases") | more}
     library = "/usr/lib/postgresql/17/lib/pg_trgm.so"
     try:
-        refused = lab.play(SITE, "--tags", "postgresql", "--extra-vars", json.dumps(wanted))
+        refused = lab.play(SITE, "--tags", "postgresql", "--extra-vars", json.dumps(variables))
         assert refused.returncode != 0
         hosts = [lab.address(host) for host in service.members if host != first]
         assert f"{LOCALE} is unknown to PostgreSQL on {', '.join(hosts)}" in " ".join(refused.stdout.split())
@@ -57,20 +57,20 @@ def test_what_only_one_member_has(lab: RunningLab) -> None:
 
 @pytest.mark.full
 def test_packages_reach_all_members_and_a_drill(lab: RunningLab) -> None:
-    """Servers that run already know a new locale without a restart."""
+    """Running servers pick up a new locale without a restart."""
     service = PostgreSQL(lab)
     packages = ["locales-all", "postgresql-17-pgvector"]
     more = {"german": {"locale": LOCALE, "extensions": ["vector"]}}
     databases = lab.evaluated("hostvars[groups['postgresql'][0]].postgresql_databases") | more
-    wanted = json.dumps({"postgresql_packages": packages, "postgresql_databases": databases})
-    began = [service.sql(host, "SELECT pg_postmaster_start_time()") for host in service.members]
+    variables = json.dumps({"postgresql_packages": packages, "postgresql_databases": databases})
+    start_times = [service.sql(host, "SELECT pg_postmaster_start_time()") for host in service.members]
     try:
         for playbook in (SITE, VERIFY, BACKUP, DRILL):
-            good(lab.play(playbook, "--tags", "postgresql", "--extra-vars", wanted))
+            good(lab.play(playbook, "--tags", "postgresql", "--extra-vars", variables))
         for host in service.members:
             query = "SELECT 'ä' < 'b', '[3,4]'::vector <-> '[0,0]'"
             assert lab.run(host, "cd / && runuser -u postgres -- psql -XAtq -d german", query) == "t|5\n"
-        assert [service.sql(host, "SELECT pg_postmaster_start_time()") for host in service.members] == began
+        assert [service.sql(host, "SELECT pg_postmaster_start_time()") for host in service.members] == start_times
     finally:
         service.sql(service.leader(), "DROP DATABASE IF EXISTS german WITH (FORCE)")
         for host in service.members:

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A drill passes with a sound backup, and says what is wrong with a damaged one."""
+"""A drill passes with an intact backup and reports the cause with a corrupt one."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ STORES = ("backup-a1", "backup-b1")
 SPARE = "spare-b1"
 REPOSITORY = "/srv/holdfast/backup/backup-postgresql/data"
 PGBENCH = "/usr/lib/postgresql/17/bin/pgbench"
-# What pgbench keeps true in every transaction (PostgreSQL, pgbench, section "What is the Transaction").
+# Invariants that every pgbench transaction preserves (PostgreSQL, pgbench, section "What is the Transaction").
 INVARIANTS = [
     {"database": "bench", "query": "SELECT count(*) FROM pgbench_accounts", "expect": "7000000"},
     {
@@ -38,21 +38,21 @@ def drill(lab: RunningLab, **variables: object) -> subprocess.CompletedProcess[s
 
 
 def said(run: subprocess.CompletedProcess[str]) -> str:
-    """What a failed run said, on one line."""
+    """Assert that a run failed, and return its output on one line."""
     assert run.returncode != 0, run.stdout
     return " ".join(run.stdout.split())
 
 
 def left(lab: RunningLab) -> str:
-    """What a drill left on the spare."""
-    places = "/var/lib/postgresql/17/drill /etc/pgbackrest/pgbackrest.conf /etc/pgbackrest/id_ed25519"
+    """List the files and units that a drill left on the spare host."""
+    paths = "/var/lib/postgresql/17/drill /etc/pgbackrest/pgbackrest.conf /etc/pgbackrest/id_ed25519"
     units = "systemctl list-units --all --no-legend 'holdfast-postgresql-drill*'"
     passphrase = "grep -rl cipher-pass /var/lib/holdfast /etc/pgbackrest 2>/dev/null"
-    return lab.run(SPARE, f"ls -d {places} 2>/dev/null; {units}; {passphrase}", check=False)
+    return lab.run(SPARE, f"ls -d {paths} 2>/dev/null; {units}; {passphrase}", check=False)
 
 
 def segment(lab: RunningLab) -> str:
-    """Write a little, end the WAL segment, wait until the stores have it; its name."""
+    """Write a WAL record, switch the segment, wait until all stores have it, and return its name."""
     host = leader(lab)
     sql = "SELECT pg_logical_emit_message(true, 'test', 'x'), pg_walfile_name(pg_switch_wal())"
     name = as_postgres(lab, host, f'psql -XAtq -F " " -c "{sql}"').split()[1]
@@ -65,7 +65,7 @@ def segment(lab: RunningLab) -> str:
 
 @contextmanager
 def away(lab: RunningLab, pattern: str) -> Iterator[None]:
-    """Take a file out of every repository."""
+    """Temporarily remove a file from every repository."""
     for store in STORES:
         lab.run(
             store,
@@ -79,15 +79,15 @@ def away(lab: RunningLab, pattern: str) -> Iterator[None]:
 
 
 def test_a_sound_backup_passes_and_nothing_stays(lab: RunningLab) -> None:
-    done = drill(lab)
-    assert done.returncode == 0, done.stdout + done.stderr
-    assert re.search(r"restore [\d.]+ s \| verify [\d.]+ s .* indexes are sound", " ".join(done.stdout.split()))
+    result = drill(lab)
+    assert result.returncode == 0, result.stdout + result.stderr
+    assert re.search(r"restore [\d.]+ s \| verify [\d.]+ s .* indexes are sound", " ".join(result.stdout.split()))
     assert left(lab) == ""
 
 
 @pytest.mark.full
 def test_a_database_of_a_gigabyte_with_what_has_to_be_true_in_it(lab: RunningLab) -> None:
-    """Prints the figures: seconds are no promise of a machine that many share."""
+    """Print the timings without asserting on them, because they are unreliable on a shared machine."""
     host = leader(lab)
     fill = f"cd / && createdb bench && {PGBENCH} -q -i -s 70 bench"
     lab.run(host, f"runuser -u postgres -- bash -c '{fill}'", timeout=600)
@@ -95,18 +95,18 @@ def test_a_database_of_a_gigabyte_with_what_has_to_be_true_in_it(lab: RunningLab
         assert lab.play(BACKUP, "--tags", "postgresql").returncode == 0
         as_postgres(lab, host, f"{PGBENCH} -n -c 4 -T 5 bench")  # WAL after the backup
         segment(lab)
-        begin = time.monotonic()
-        done = lab.make(
+        start = time.monotonic()
+        result = lab.make(
             "drill", "SERVICE=postgresql", f"ARGS=-e '{json.dumps({'postgresql_drill_queries': INVARIANTS})}'"
         )
-        took = time.monotonic() - begin
-        assert done.returncode == 0, done.stdout + done.stderr
+        elapsed = time.monotonic() - start
+        assert result.returncode == 0, result.stdout + result.stderr
         evidence = lab.make("evidence", "LAST=2").stdout
         assert "drill" in evidence
         assert "provision_seconds" in evidence
         assert left(lab) == ""
-        line = next(line for line in done.stdout.splitlines() if "provision " in line)
-        print(f"\n{took:.0f} s as typed: {line.strip()}")
+        line = next(line for line in result.stdout.splitlines() if "provision " in line)
+        print(f"\n{elapsed:.0f} s end to end: {line.strip()}")
     finally:
         as_postgres(lab, host, "dropdb --force bench")
 
@@ -126,7 +126,7 @@ def test_an_answer_that_is_not_as_expected_is_named(lab: RunningLab) -> None:
 
 @pytest.fixture(scope="module")
 def copy(lab: RunningLab) -> str:
-    """A new copy in each store; the first segment of the WAL of the newest one, which a drill takes."""
+    """Take a new backup to each store, and return the first WAL segment of the latest one, which a drill restores."""
     assert lab.play(BACKUP, "--tags", "postgresql").returncode == 0
     newest = max((store["backups"][-1] for store in report(lab).values()), key=lambda one: one["timestamp"]["stop"])
     return str(newest["archive"]["start"])

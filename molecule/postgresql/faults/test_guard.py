@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The guard refuses in each unsafe state, made for real; restarts that it permits go one by one, in the right order."""
+"""The guard refuses restarts in real unsafe states, and otherwise restarts one member at a time, in the right order."""
 
 from __future__ import annotations
 
@@ -28,7 +28,7 @@ MEMBERS = ("data-a1", "data-b1", "data-c1")
 DOWN = "received fast shutdown request"
 UP = "database system is ready to accept"
 
-# One request to etcd's gateway as root, or as PostgreSQL's user: path and body are the arguments, the password is read.
+# Sends one request to etcd's gateway as root or as PostgreSQL's user. Path and body are arguments; password on stdin.
 ETCD = """
 import base64, json, os, ssl, sys, urllib.request
 user, password, host, path, body = sys.argv[1], sys.stdin.readline().strip(), sys.argv[2], sys.argv[3], sys.argv[4]
@@ -48,7 +48,7 @@ Etcd = Callable[..., dict[str, object]]
 
 @pytest.fixture
 def etcd(lab: RunningLab) -> Etcd:
-    """Ask etcd as root."""
+    """Return a function that sends requests to etcd as root."""
     password = lab.secret("etcd/root")
 
     def post(path: str, body: dict[str, object], host: str = "data-a1") -> dict[str, object]:
@@ -63,14 +63,14 @@ def text(value: str) -> str:
 
 
 def healthy(lab: RunningLab) -> None:
-    """Wait until the site is as it should be."""
+    """Wait until the site passes verification."""
 
     def verified() -> bool:
         result = lab.play(VERIFY, "--tags", "etcd,postgresql")
         assert result.returncode == 0, result.stdout[-3000:]
         return True
 
-    eventually(verified, 180, "the site is as it should be", pause=2)
+    eventually(verified, 180, "the site passes verification", pause=2)
 
 
 def leader(lab: RunningLab) -> str:
@@ -78,7 +78,7 @@ def leader(lab: RunningLab) -> str:
 
 
 def starts(lab: RunningLab) -> dict[str, str]:
-    """When etcd, Patroni and PostgreSQL of each member were started."""
+    """Return the start times of etcd, Patroni and PostgreSQL on each member."""
     command = (
         "systemctl show -P MainPID -P ExecMainStartTimestampMonotonic etcd patroni; "
         "head -n 3 /var/lib/postgresql/*/holdfast/postmaster.pid | tail -n 1"
@@ -88,17 +88,17 @@ def starts(lab: RunningLab) -> dict[str, str]:
 
 @contextmanager
 def put_right(lab: RunningLab) -> Iterator[None]:
-    """Bring everything back: a run takes back what a refused one wrote, and does what is still to do."""
+    """Converge the site on exit, which reverts what a refused run wrote and completes any pending work."""
     try:
         yield
     finally:
-        done = lab.play(SITE, "--tags", "etcd,postgresql")
-        assert done.returncode == 0, done.stdout[-3000:]
+        result = lab.play(SITE, "--tags", "etcd,postgresql")
+        assert result.returncode == 0, result.stdout[-3000:]
         healthy(lab)
 
 
 def refused(lab: RunningLab, what: str, reason: str, *limit: str) -> None:
-    """Try what needs restarts; the run is refused for the reason, and no member of limit was restarted."""
+    """Apply a change that needs restarts, and assert that it is refused for `reason` and restarts none of `limit`."""
     variables = {"postgresql": {"postgresql_max_connections": 210}, "etcd": {"etcd_snapshot_count": 10002}}[what]
     before = starts(lab)
     hosts = limit or MEMBERS
@@ -111,34 +111,34 @@ def refused(lab: RunningLab, what: str, reason: str, *limit: str) -> None:
 
 
 def foreseen(lab: RunningLab, what: str, reason: str) -> None:
-    """Check mode tells what refused() would meet, and succeeds."""
+    """Assert that check mode succeeds and warns of the refusal that a real run would get."""
     variables = {"postgresql": {"postgresql_max_connections": 210}, "etcd": {"etcd_snapshot_count": 10002}}[what]
     result = lab.play(SITE, "--check", "--tags", what, "--extra-vars", json.dumps(variables))
     assert result.returncode == 0, result.stdout[-3000:]
     pattern = f"a run would be refused: {what}: data-.1 may not stop now: .*{reason}"
-    said = "".join(result.stderr.split())  # a warning is wrapped, at hyphens too
-    assert re.search(pattern.replace(" ", ""), said), result.stderr
+    output = "".join(result.stderr.split())  # warnings are wrapped, also at hyphens
+    assert re.search(pattern.replace(" ", ""), output), result.stderr
 
 
 @pytest.mark.full
 def test_a_replica_is_behind_the_limit(lab: RunningLab) -> None:
-    """One replica takes WAL and replays none, as when its disk hangs; the other one is in sync.
+    """One replica receives WAL but does not replay it, as if its disk hung. The other is in sync.
 
-    Patroni resumes a replay that was merely paused.
+    Pausing the replay is not enough, because Patroni would resume it.
     """
     service = PostgreSQL(lab)
     first = service.leader()
-    *_, behind = sorted(host for host in MEMBERS if host != first)
-    reason = rf"{behind} lags by \d+ bytes, and 16777216 is the limit"
+    *_, lagging = sorted(host for host in MEMBERS if host != first)
+    reason = rf"{lagging} lags by \d+ bytes, and 16777216 is the limit"
     with put_right(lab):
-        lab.run(behind, "pkill -STOP -f '[s]tartup recovering'")
+        lab.run(lagging, "pkill -STOP -f '[s]tartup recovering'")
         try:
             bulk = "SELECT number, repeat('x', 900) AS filler FROM generate_series(1, 30000) AS number"
             service.sql(first, f"CREATE TABLE guard_bulk AS {bulk}")
             foreseen(lab, "postgresql", reason)
             refused(lab, "postgresql", reason)
         finally:
-            lab.run(behind, "pkill -CONT -f '[s]tartup recovering'")
+            lab.run(lagging, "pkill -CONT -f '[s]tartup recovering'")
             service.sql(first, "DROP TABLE IF EXISTS guard_bulk")
 
 
@@ -152,7 +152,7 @@ def test_another_member_of_postgresql_is_down(lab: RunningLab) -> None:
 
 @pytest.mark.contract
 def test_the_removal_of_a_host_can_be_tried_first(lab: RunningLab) -> None:
-    """Of all its services: each says whether the others can do without."""
+    """In check mode, each service on the host reports whether its cluster can tolerate the removal."""
     good(lab.make("remove", "HOST=data-b1", "ARGS=--check"))
 
 
@@ -165,9 +165,9 @@ def test_no_synchronous_standby(lab: RunningLab) -> None:
                 lab.run(
                     host, "sed -i 's/nosync: false/nosync: true/' /etc/patroni/config.yml; systemctl reload patroni"
                 )
-        end = time.monotonic() + 60
+        deadline = time.monotonic() + 60
         while any(item["role"].endswith("standby") for item in PostgreSQL(lab).cluster().values()):
-            assert time.monotonic() < end
+            assert time.monotonic() < deadline
             time.sleep(1)
         refused(lab, "postgresql", "there is no synchronous standby", first)
 
@@ -188,7 +188,7 @@ def test_another_controller_is_at_work_on_etcd(lab: RunningLab, etcd: Etcd) -> N
 
 @contextmanager
 def held(etcd: Etcd, key: str) -> Iterator[None]:
-    """Hold a lock as another controller would, with a lease that somebody keeps alive."""
+    """Hold a lock as another controller would, with a lease that stays alive."""
     lease = etcd("lease/grant", {"TTL": 600})["ID"]
     holder = {"controller": "alice@laptop, process 7", "host": "data-x9", "pid": 7, "since": "2026-01-01T00:00:00Z"}
     etcd("kv/put", {"key": text(key), "value": text(json.dumps(holder)), "lease": lease})
@@ -235,19 +235,19 @@ def test_an_etcd_alarm(lab: RunningLab, etcd: Etcd) -> None:
 
 
 def outages(lab: RunningLab, since: float) -> list[tuple[float, float, str]]:
-    """When PostgreSQL of a member was down (seconds), as its own log tells, in order."""
-    found = []
+    """Return each member's PostgreSQL downtime intervals from its log, in seconds and in order."""
+    intervals = []
     for host in MEMBERS:
         log = lab.run(host, f"journalctl -q -o short-unix --no-pager -u patroni --since @{int(since)}")
-        begin = None
+        stopped = None
         for line in log.splitlines():
-            moment = float(line.split()[0])
+            timestamp = float(line.split()[0])
             if DOWN in line:
-                begin = moment
-            elif UP in line and begin is not None:
-                found.append((begin, moment, host))
-                begin = None
-    return sorted(found)
+                stopped = timestamp
+            elif UP in line and stopped is not None:
+                intervals.append((stopped, timestamp, host))
+                stopped = None
+    return sorted(intervals)
 
 
 @pytest.mark.parametrize(
@@ -272,7 +272,9 @@ def test_restarts_go_one_by_one_in_the_right_order_and_lose_no_commit(
     assert all(one[1] < other[0] for one, other in pairwise(down)), f"two members were down at once: {down}"
     order = [host for _, _, host in down]
     assert order.index(old) == (0 if leader_first else 2), order
-    assert (service.leader() == old) is leader_first, "raised: a planned switchover; lowered: in its place"
+    assert (service.leader() == old) is leader_first, (
+        "raising causes a switchover; lowering restarts the leader in place"
+    )
     shown = {service.sql(host, "SHOW max_connections") for host in MEMBERS}
     assert shown == {str(connections)}
     numbers, gap = acknowledged(entries)

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Values of secrets are nowhere but where they belong, after runs that show as much as they can."""
+"""Secret values do not leak, even from runs with verbose output and diffs."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ LOUD = ("-vvv", "--diff")
 
 
 def searched(lab: RunningLab, runs: Iterable[tuple[str, ...]], *, everything: bool) -> list[str]:
-    """What the runs leave of values in processes, output, logs and files: of every version, from before and after."""
+    """Run the playbooks, and search processes, output, logs and files for any old or new version of any secret."""
     secrets = leaks.values(lab)
     with leaks.private() as directory:
         settings = {
@@ -33,20 +33,20 @@ def searched(lab: RunningLab, runs: Iterable[tuple[str, ...]], *, everything: bo
         outputs = []
         with leaks.Watch(lab, directory / "samples") as watch:
             for playbook, *options in runs:
-                done = lab.play(ROOT / f"playbooks/{playbook}.yml", *options, **settings)
-                outputs.append((f"output of {playbook} {' '.join(options)}", done.stdout + done.stderr))
-                assert done.returncode == 0, outputs[-1]
+                result = lab.play(ROOT / f"playbooks/{playbook}.yml", *options, **settings)
+                outputs.append((f"output of {playbook} {' '.join(options)}", result.stdout + result.stderr))
+                assert result.returncode == 0, outputs[-1]
         for path, versions in leaks.values(lab).items():
             secrets.setdefault(path, set()).update(versions)
         assert len(secrets[SECRET]) > 1, "nothing was rotated"
         needles = leaks.needles(secrets)
-        found = [f"{what}: {path}" for what, text in outputs for path in sorted(leaks.within(text, needles))]
+        findings = [f"{source}: {path}" for source, text in outputs for path in sorted(leaks.within(text, needles))]
         assert (directory / "controller.log").stat().st_size > 0
-        found += leaks.in_processes(watch, needles)
-        found += leaks.on_hosts(lab, needles, everything=everything)
-        kept = [path for path in lab.lab.home.iterdir() if path.name != "secrets"]
-        found += leaks.in_files([directory, *kept, ROOT / ".ansible", Path("~/.ansible").expanduser()], needles)
-    return found
+        findings += leaks.in_processes(watch, needles)
+        findings += leaks.on_hosts(lab, needles, everything=everything)
+        lab_files = [path for path in lab.lab.home.iterdir() if path.name != "secrets"]
+        findings += leaks.in_files([directory, *lab_files, ROOT / ".ansible", Path("~/.ansible").expanduser()], needles)
+    return findings
 
 
 def test_nothing_leaks_while_a_password_is_replaced(lab: RunningLab) -> None:
@@ -55,16 +55,16 @@ def test_nothing_leaks_while_a_password_is_replaced(lab: RunningLab) -> None:
 
 @pytest.mark.full
 def test_nothing_leaks_in_whole_runs(lab: RunningLab) -> None:
-    runs = [(name, *how) for name in ("site", "verify", "backup") for how in ((), LOUD)]
+    runs = [(name, *options) for name in ("site", "verify", "backup") for options in ((), LOUD)]
     runs += [ROTATE, (*ROTATE, *LOUD)]
     assert searched(lab, runs, everything=True) == []
 
 
 def test_the_search_finds_what_is_there(lab: RunningLab, tmp_path: Path) -> None:
-    """A value on a command line, in an environment, a journal, a log, a readable file; plain, and as base64 of more."""
+    """Plant a value in a command line, an environment, the journal, a log and a readable file, plain and in base64."""
     value = "Planted0ValueOfNoSecret0123456789"
     needles = leaks.needles({"planted/value": [value]})
-    inside = base64.b64encode(f"user:{value}".encode()).decode()
+    encoded = base64.b64encode(f"user:{value}".encode()).decode()
     host = "app-c1"
     plant: Callable[[str], str] = lambda script: lab.run(host, f"value=$(cat); {script}", stdin=value)  # noqa: E731
     try:
@@ -72,20 +72,22 @@ def test_the_search_finds_what_is_there(lab: RunningLab, tmp_path: Path) -> None
             plant('sh -c "sleep 0.5; : $value"; HIDDEN=$value sleep 0.5')
             subprocess.run(["sleep", "0.5"], env={"HERE": value, "PATH": "/usr/bin:/bin"}, check=True)
         plant('logger "$value"; echo "$value" > /var/log/planted.log; chmod 600 /var/log/planted.log')
-        plant(f"echo {inside} > /etc/planted; chmod 644 /etc/planted; echo $value > /etc/hidden; chmod 600 /etc/hidden")
-        (tmp_path / "evidence").write_text(f"{{{inside}}}")
+        plant(
+            f"echo {encoded} > /etc/planted; chmod 644 /etc/planted; echo $value > /etc/hidden; chmod 600 /etc/hidden"
+        )
+        (tmp_path / "evidence").write_text(f"{{{encoded}}}")
         seen = "\n".join(leaks.in_processes(watch, needles))
         assert f"{host}: cmdline of process" in seen
         assert f"{host}: environ of process" in seen
         assert "controller: environ of process" in seen
         deadline = time.monotonic() + 30
-        while True:  # the journal has it a moment later
-            found = leaks.on_hosts(lab, needles, everything=False)
-            if f"{host}: journal: planted/value" in found or time.monotonic() > deadline:
+        while True:  # the journal entry appears after a short delay
+            findings = leaks.on_hosts(lab, needles, everything=False)
+            if f"{host}: journal: planted/value" in findings or time.monotonic() > deadline:
                 break
         places = ("journal", "/var/log/planted.log", "/etc/planted")
-        assert {f"{host}: {place}: planted/value" for place in places} <= set(found)
-        assert not [line for line in found if "/etc/hidden" in line]
+        assert {f"{host}: {place}: planted/value" for place in places} <= set(findings)
+        assert not [line for line in findings if "/etc/hidden" in line]
         assert leaks.in_files([tmp_path], needles) == [f"controller: {tmp_path}/evidence: planted/value"]
     finally:
         lab.run(host, "rm -f /var/log/planted.log /etc/planted /etc/hidden; journalctl --rotate --vacuum-time=1s")

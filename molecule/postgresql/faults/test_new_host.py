@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""One host of a living site is new and empty: check mode says how it joins, and the run lets it in."""
+"""With one new, empty host in a running site, check mode predicts how it joins, and a real run adds it."""
 
 from __future__ import annotations
 
@@ -23,9 +23,9 @@ def test_check_mode_tells_how_a_new_host_joins(lab: RunningLab) -> None:
     renew = [sys.executable, "-m", "tests.lab", "renew", HOST]
     subprocess.run(renew, cwd=ROOT, env=lab.environment(), check=True)
     for limit in ([], ["--limit", HOST]):
-        said = good(lab.play(SITE, "--check", "--diff", *limit))
-        assert re.search(f"changed +{HOST} +Join the live cluster", said), said[-5000:]
-        assert len(re.findall(f"changed +{HOST} +Run the member", said)) == 3, said[-5000:]
-        assert not re.search("changed .* Form the cluster", said), said[-5000:]
+        output = good(lab.play(SITE, "--check", "--diff", *limit))
+        assert re.search(f"changed +{HOST} +Join the live cluster", output), output[-5000:]
+        assert len(re.findall(f"changed +{HOST} +Run the member", output)) == 3, output[-5000:]
+        assert not re.search("changed .* Form the cluster", output), output[-5000:]
     good(lab.play(SITE))
     good(lab.play(VERIFY))

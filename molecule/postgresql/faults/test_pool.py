@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""An outage is over for clients when it is over for the server."""
+"""Clients can connect through PgBouncer as soon as the server recovers from an outage."""
 
 from __future__ import annotations
 
@@ -23,18 +23,18 @@ def test_the_first_client_after_an_outage_is_let_in(lab: RunningLab, psql: Psql)
     first = service.leader()
     host = next(name for name in service.members if name != first)
 
-    def ask() -> str:
-        done = psql("SELECT 'in'", host=f"{host}.lab.internal", port=6432)
-        return str(done.stdout + done.stderr).strip()
+    def query() -> str:
+        result = psql("SELECT 'in'", host=f"{host}.lab.internal", port=6432)
+        return str(result.stdout + result.stderr).strip()
 
-    assert ask() == "in"
+    assert query() == "in"
     lab.run(first, f"{PATRONI} pause --wait")
     try:
         lab.run(host, f"kill -9 $(head -n 1 {DATA}/postmaster.pid)")
-        ask()
-        assert "server login has been failing" in ask()
-        time.sleep(32)  # until the one that waited is gone (query_wait_timeout): it would have tried again
+        query()
+        assert "server login has been failing" in query()
+        time.sleep(32)  # until the queued client times out (query_wait_timeout), because it would trigger a retry
     finally:
         lab.run(first, f"{PATRONI} resume --wait")
-    eventually(lambda: not service.trouble(), 120, "the member is back")
-    assert ask() == "in"
+    eventually(lambda: not service.trouble(), 120, "the member is healthy again")
+    assert query() == "in"

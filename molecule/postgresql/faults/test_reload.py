@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Connections that outlive a reload of HAProxy do not outlive their leader."""
+"""Connections that survive an HAProxy reload are still closed when the leader changes."""
 
 from __future__ import annotations
 
@@ -12,8 +12,8 @@ from tests.integration.conftest import RunningLab
 from tests.integration.postgresql_client import CLIENT_HOST, NAME
 from tests.waiting import eventually
 
-FILE = "/tmp/held"  # noqa: S108 - on a host of the lab
-#: A client that is never idle: it says whom it asks until the connection ends.
+FILE = "/tmp/held"  # noqa: S108 - on a lab host
+#: A client that is never idle. It logs the role of its server until the connection closes.
 CLIENT = f"""
 import psycopg2, sys, time
 user, password = sys.stdin.read().split()
@@ -38,9 +38,9 @@ def test_a_held_connection_ends_with_its_leader(lab: RunningLab) -> None:
     lab.run(CLIENT_HOST, f"apt-get -qy install python3-psycopg2 >/dev/null; rm -f {FILE}", timeout=300)
     client = f'read -r login; setsid python3 -c {shlex.quote(CLIENT)} <<<"$login" >/dev/null 2>&1 &'
     lab.run(CLIENT_HOST, client, " ".join(lab.credential("postgresql/app_rw")))
-    eventually(lambda: "leader" in lab.run(CLIENT_HOST, f"cat {FILE}"), 30, "the client is in")
+    eventually(lambda: "leader" in lab.run(CLIENT_HOST, f"cat {FILE}"), 30, "the client is connected")
     for host in service.members:
         lab.run(host, "systemctl reload haproxy")
     lab.run(first, f"patronictl -c /etc/patroni/config.yml switchover --leader {first} --force", timeout=120)
-    eventually(lambda: "closed" in lab.run(CLIENT_HOST, f"cat {FILE}"), 60, "the client is sent away")
+    eventually(lambda: "closed" in lab.run(CLIENT_HOST, f"cat {FILE}"), 60, "the client is disconnected")
     eventually(lambda: not service.trouble(), 60, "the members are in sync")

@@ -1,9 +1,9 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A host dies for good and one with another name takes its place, in its zone and in another one. Nothing is lost.
+"""A permanently failed host is replaced by one with a new name, in the same zone and in another, without data loss.
 
-The order of the tests is that of the story; a host's place in the site file changes with each chapter.
+The tests must run in order: each step changes the hosts in the site file.
 """
 
 from __future__ import annotations
@@ -30,9 +30,9 @@ DATA = "/var/lib/etcd/holdfast /var/lib/postgresql/17/holdfast"
 
 
 def run(lab: RunningLab, inventory: Path, playbook: Path, *options: str) -> subprocess.CompletedProcess[str]:
-    """Run a playbook with another inventory than the lab's."""
-    begin = time.monotonic()
-    done = subprocess.run(
+    """Run a playbook with an inventory other than the lab's."""
+    start = time.monotonic()
+    result = subprocess.run(
         [PROGRAMS / "ansible-playbook", "-i", inventory, playbook, *options],
         cwd=ROOT,
         env=lab.environment(),
@@ -42,25 +42,25 @@ def run(lab: RunningLab, inventory: Path, playbook: Path, *options: str) -> subp
         check=False,
         timeout=1800,
     )
-    print(f"{inventory.name}: {playbook.name} {' '.join(options)}: {time.monotonic() - begin:.0f} s", flush=True)
-    return done
+    print(f"{inventory.name}: {playbook.name} {' '.join(options)}: {time.monotonic() - start:.0f} s", flush=True)
+    return result
 
 
 def play(lab: RunningLab, inventory: Path, playbook: Path, *options: str) -> None:
-    """The same; it has to succeed."""
-    done = run(lab, inventory, playbook, *options)
-    assert done.returncode == 0, done.stdout[-5000:]
+    """Run a playbook and assert that it succeeds."""
+    result = run(lab, inventory, playbook, *options)
+    assert result.returncode == 0, result.stdout[-5000:]
 
 
 def verify(lab: RunningLab, inventory: Path) -> None:
-    """The services say that all is well, once a machine that has just done a lot has come to rest."""
-    end = time.monotonic() + 120
-    while (done := run(lab, inventory, VERIFY, "--tags", "etcd,postgresql")).returncode:
-        assert time.monotonic() < end, done.stdout[-5000:]
+    """Retry verify until it passes, because the machine may still be under load."""
+    deadline = time.monotonic() + 120
+    while (result := run(lab, inventory, VERIFY, "--tags", "etcd,postgresql")).returncode:
+        assert time.monotonic() < deadline, result.stdout[-5000:]
 
 
 def remove(lab: RunningLab, inventory: Path, host: str) -> None:
-    """What `make remove HOST=...` runs."""
+    """Run the equivalent of `make remove HOST=...`."""
     play(lab, inventory, REMOVE, "--tags", "never", "--extra-vars", f"remove_host={host}")
 
 
@@ -70,7 +70,7 @@ def last_record(lab: RunningLab) -> dict[str, Any]:
 
 
 def voters(lab: RunningLab) -> set[str]:
-    """Members of etcd that have a vote, as one of them tells."""
+    """Return the voting members of etcd, as reported by one member."""
     pki = "/etc/holdfast/pki/etcd"
     files = f"--cacert {pki}/ca.crt --cert {pki}/etcd.crt --key {pki}/etcd.key"
     command = f"etcdctl --endpoints https://$(hostname):2379 {files} member list"
@@ -79,11 +79,11 @@ def voters(lab: RunningLab) -> set[str]:
 
 
 def changed(lab: RunningLab, inventory: Path, *data: str, b: str = "b") -> Path:
-    """The inventory as a person changes it: other hosts in the pool `data`, and perhaps another name for zone b."""
+    """Edit a copy of the inventory as an operator would: set the hosts of the `data` pool, and maybe rename zone b."""
     shutil.copytree(lab.inventory, inventory)
     file = inventory / "site.yml"
     site = yaml.safe_load(file.read_text(encoding="utf-8"))
-    network = site["network"].split(".")[:2]  # a lab may have moved the site to another one
+    network = site["network"].split(".")[:2]  # the lab may have moved the site to another network
     site["zones"][b] = site["zones"].pop("b")
     pools = {"data": data, "backup": ("backup-a1", "backup-b1"), "app": ("app-c1",)}
     pools |= {} if NEW in data else {"spare": (NEW,)}
@@ -103,27 +103,27 @@ def changed(lab: RunningLab, inventory: Path, *data: str, b: str = "b") -> Path:
 
 
 def in_sync(lab: RunningLab, cluster: Cluster, *members: str) -> None:
-    """These are members and no others, and they are in sync."""
-    found = cluster()
-    assert set(found) == voters(lab) == set(members)
-    assert {member["State"] for member in found.values() if member["Role"] != "Leader"} == {"streaming"}
+    """Assert that the cluster has exactly these members, and that they are in sync."""
+    actual = cluster()
+    assert set(actual) == voters(lab) == set(members)
+    assert {member["State"] for member in actual.values() if member["Role"] != "Leader"} == {"streaming"}
 
 
 def kept(psql: Psql, rows: int) -> None:
-    """All rows are there and one more can be written."""
+    """Assert that all rows are present and that another can be written."""
     assert psql("SELECT count(*) FROM app.kept").stdout.strip() == str(rows)
     assert psql(f"INSERT INTO app.kept VALUES ({rows + 1})").returncode == 0
 
 
 @pytest.fixture(scope="module")
 def replaced(lab: RunningLab, tmp_path_factory: pytest.TempPathFactory) -> Path:
-    """The spare has the place of data-b1, in the same zone, and stands first."""
+    """An inventory in which the spare replaces data-b1 in the same zone and is listed first."""
     return changed(lab, tmp_path_factory.mktemp("inventories") / "replaced", NEW, "data-c1", "data-a1")
 
 
 @pytest.fixture(scope="module")
 def moved(lab: RunningLab, tmp_path_factory: pytest.TempPathFactory) -> Path:
-    """There is a zone d in place of zone b, and data-b1 in it."""
+    """An inventory in which zone d replaces zone b and contains data-b1."""
     return changed(lab, tmp_path_factory.mktemp("inventories") / "moved", "data-a1", "data-c1", GONE, b="d")
 
 
@@ -131,15 +131,15 @@ def moved(lab: RunningLab, tmp_path_factory: pytest.TempPathFactory) -> Path:
 def dead(lab: RunningLab) -> Iterator[str]:
     lab.stop(GONE)
     yield GONE
-    lab.start(GONE)  # no matter when it runs
+    lab.start(GONE)  # harmless if it is already running
 
 
 def test_no_member_leaves_while_another_one_is_down(lab: RunningLab, cluster: Cluster) -> None:
     lab.ssh("data-c1", "sudo systemctl stop patroni")
     try:
-        done = lab.play(REMOVE, "--tags", "postgresql", "--extra-vars", "remove_host=data-a1")
-        assert done.returncode != 0
-        assert "may not stop now" in done.stdout
+        result = lab.play(REMOVE, "--tags", "postgresql", "--extra-vars", "remove_host=data-a1")
+        assert result.returncode != 0
+        assert "may not stop now" in result.stdout
         assert "data-a1" in cluster()
         record = last_record(lab)
         assert (record["outcome"], "may not stop now" in record["reason"]) == ("failed", True)
@@ -150,18 +150,18 @@ def test_no_member_leaves_while_another_one_is_down(lab: RunningLab, cluster: Cl
 def test_etcd_keeps_a_member_that_the_others_need(lab: RunningLab) -> None:
     lab.ssh("data-c1", "sudo systemctl stop etcd")
     try:
-        done = lab.play(REMOVE, "--tags", "etcd", "--extra-vars", "remove_host=data-b1")
-        assert done.returncode != 0
-        assert "data-b1 stays: of the 2 members without it, data-c1 does not answer, and 2 have to" in done.stdout
+        result = lab.play(REMOVE, "--tags", "etcd", "--extra-vars", "remove_host=data-b1")
+        assert result.returncode != 0
+        assert "data-b1 stays: of the 2 members without it, data-c1 does not answer, and 2 have to" in result.stdout
     finally:
         lab.ssh("data-c1", "sudo systemctl start etcd")
     assert "data-b1" in voters(lab)
 
 
 def test_a_name_that_nobody_knows(lab: RunningLab) -> None:
-    done = lab.play(REMOVE, "--tags", "etcd", "--extra-vars", "remove_host=data-b2")
-    assert done.returncode != 0
-    assert "etcd_remove_member is data-b2, which neither the inventory nor the cluster knows" in done.stdout
+    result = lab.play(REMOVE, "--tags", "etcd", "--extra-vars", "remove_host=data-b2")
+    assert result.returncode != 0
+    assert "etcd_remove_member is data-b2, which neither the inventory nor the cluster knows" in result.stdout
 
 
 def test_a_dead_host_is_removed(lab: RunningLab, dead: str, cluster: Cluster, psql: Psql) -> None:

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Restores to a time, a transaction and a restore point, judged by a ledger of ids with the times of their commits."""
+"""Restores to a time, a transaction and a restore point, checked against a ledger of IDs and their commit times."""
 
 from __future__ import annotations
 
@@ -26,15 +26,15 @@ DATA = "/var/lib/postgresql/17/holdfast"
 RECORD = "/var/lib/holdfast/postgresql-restore/operation.json"
 SYNCHRONOUS = {"Sync Standby", "Quorum Standby"}
 POINT = "the middle"
-# A commit every 10 ms; its time is that of the clock just before the commit. After every fiftieth comes a pause: a time
-# in it lies between two commits even when the machine keeps one of them waiting.
+# One commit every 10 ms, stamped with the clock just before it. Every fiftieth is followed by a pause, so that a target
+# time within the pause falls between two commits even if a busy machine delays one of them.
 WRITE = """DO $$ BEGIN FOR i IN 1..300 LOOP INSERT INTO app.kept (at) VALUES (clock_timestamp()); COMMIT;
 PERFORM pg_sleep(CASE WHEN i % 50 = 0 THEN 0.4 ELSE 0.01 END); END LOOP; END $$"""
 
 
 @dataclass(frozen=True)
 class Ledger:
-    """The times of commits by id, and a place among them: the last id before it, its transaction, its timeline."""
+    """Commit times by ID, and a recovery target among them: the last ID before it, its transaction and its timeline."""
 
     times: dict[int, float]
     last: int
@@ -47,51 +47,51 @@ def leader(members: dict[str, dict[str, Any]]) -> str:
 
 
 def sql(lab: RunningLab, host: str, statement: str, socket: str = "/var/run/postgresql") -> str:
-    """What a statement says on a host, as superuser."""
+    """Run a statement on a host as the superuser, and return its output."""
     return lab.run(
         host, f"cd /; runuser -u postgres -- psql -XAtqh {socket} -d app -c {shlex.quote(statement)}"
     ).strip()
 
 
 def restore(lab: RunningLab, **options: Any) -> subprocess.CompletedProcess[str]:
-    """Run the verb with its inputs."""
-    given = {f"postgresql_restore_{name}": value for name, value in options.items()}
-    return lab.play(RESTORE, "--tags", "postgresql", "--extra-vars", json.dumps(given))
+    """Run the restore playbook with the given options."""
+    variables = {f"postgresql_restore_{name}": value for name, value in options.items()}
+    return lab.play(RESTORE, "--tags", "postgresql", "--extra-vars", json.dumps(variables))
 
 
 def restored(lab: RunningLab, **options: Any) -> str:
-    """Run the verb, which has to succeed; what it said."""
-    done = restore(lab, **options)
-    assert done.returncode == 0, done.stdout + done.stderr
-    return done.stdout
+    """Run the restore playbook, assert that it succeeds, and return its output."""
+    result = restore(lab, **options)
+    assert result.returncode == 0, result.stdout + result.stderr
+    return result.stdout
 
 
 def whole(cluster: Cluster) -> dict[str, dict[str, Any]]:
-    """Wait until every member is in service again, one of them synchronous."""
+    """Wait until all replicas are streaming and at least one is synchronous."""
 
     def members() -> dict[str, dict[str, Any]]:
-        found = cluster()
-        states = {name: member["State"] for name, member in found.items() if member["Role"] != "Leader"}
-        roles = {member["Role"] for member in found.values()}
-        assert len(states) == len(MEMBERS) - 1, found
-        assert set(states.values()) == {"streaming"}, found
-        assert roles & SYNCHRONOUS, found
-        return found
+        current = cluster()
+        states = {name: member["State"] for name, member in current.items() if member["Role"] != "Leader"}
+        roles = {member["Role"] for member in current.values()}
+        assert len(states) == len(MEMBERS) - 1, current
+        assert set(states.values()) == {"streaming"}, current
+        assert roles & SYNCHRONOUS, current
+        return current
 
-    return dict(eventually(members, 120, "every member is in service"))
+    return dict(eventually(members, 120, "every member is healthy"))
 
 
 @pytest.fixture(scope="module")
 def ledger(lab: RunningLab) -> Ledger:
-    """A backup, then ids before and after a place that is known as a time, a transaction and a restore point."""
+    """Take a backup, then write IDs before and after a target known as a time, a transaction and a restore point."""
     members = json.loads(lab.run("data-a1", "patronictl -c /etc/patroni/config.yml list -f json"))
     host = next(member["Member"] for member in members if member["Role"] == "Leader")
     sql(lab, host, "CREATE TABLE IF NOT EXISTS app.kept (id serial PRIMARY KEY, at timestamptz)")
     sql(lab, host, "ALTER TABLE app.kept OWNER TO app")
     assert lab.play(BACKUP, "--tags", "postgresql").returncode == 0
-    sql(lab, host, "SELECT pg_sleep(1.1)")  # the time of a backup has whole seconds
+    sql(lab, host, "SELECT pg_sleep(1.1)")  # backup timestamps have one-second resolution
     user, _ = lab.credential("postgresql/app_rw")
-    sql(lab, host, f"ALTER ROLE {user} PASSWORD 'an old one'")  # what a backup or WAL resurrects
+    sql(lab, host, f"ALTER ROLE {user} PASSWORD 'an old one'")  # an outdated password that the restore brings back
     sql(lab, host, WRITE)
     sql(lab, host, f"SELECT pg_create_restore_point('{POINT}')")
     xid = sql(lab, host, "INSERT INTO app.kept (at) VALUES (clock_timestamp()) RETURNING pg_current_xact_id()")
@@ -130,31 +130,31 @@ def test_a_time_is_reached_within_a_second_and_all_is_as_declared_again(
 ) -> None:
     ids = sorted(ledger.times)
     middle = (ledger.times[ids[-101]] + ledger.times[ids[-100]]) / 2
-    asked = datetime.fromtimestamp(middle, UTC).isoformat(" ")
+    target_time = datetime.fromtimestamp(middle, UTC).isoformat(" ")
 
-    begin = time.monotonic()
-    done = lab.make("restore", "SERVICE=postgresql", f"TO={asked}")
-    assert done.returncode == 0, done.stdout + done.stderr
-    took = time.monotonic() - begin
+    started = time.monotonic()
+    result = lab.make("restore", "SERVICE=postgresql", f"TO={target_time}")
+    assert result.returncode == 0, result.stdout + result.stderr
+    elapsed = time.monotonic() - started
     members = whole(cluster)
 
-    there = {int(line) for line in sql(lab, leader(members), "SELECT id FROM app.kept").split()}
-    assert there == {number for number in ids if ledger.times[number] <= middle}
-    off = middle - max(ledger.times[number] for number in there)
-    print(f"\nasked {asked}, newest row {off * 1000:.0f} ms before it, {took:.0f} s")
-    assert off < 1
+    present = {int(line) for line in sql(lab, leader(members), "SELECT id FROM app.kept").split()}
+    assert present == {number for number in ids if ledger.times[number] <= middle}
+    distance = middle - max(ledger.times[number] for number in present)
+    print(f"\ntarget {target_time}, latest row {distance * 1000:.0f} ms before it, {elapsed:.0f} s")
+    assert distance < 1
     written = psql("INSERT INTO app.kept (at) VALUES (now())")
-    assert (written.returncode, written.stderr) == (0, ""), "today's password, a new write"
+    assert (written.returncode, written.stderr) == (0, ""), "a new write succeeds with the current password"
     assert lab.play(VERIFY, "--tags", "postgresql").returncode == 0
-    figures = tmp_path / "figures.json"
-    again = lab.play(SITE, "--tags", "postgresql", HOLDFAST_FIGURES=str(figures))
+    metrics_file = tmp_path / "figures.json"
+    again = lab.play(SITE, "--tags", "postgresql", HOLDFAST_FIGURES=str(metrics_file))
     assert again.returncode == 0, again.stdout
-    services = json.loads(figures.read_text(encoding="utf-8"))["services"]
+    services = json.loads(metrics_file.read_text(encoding="utf-8"))["services"]
     assert {name: service["changed"] for name, service in services.items()} == dict.fromkeys(services, 0)
 
 
 def start(lab: RunningLab, **options: Any) -> subprocess.Popen[str]:
-    """Begin the verb."""
+    """Start the restore playbook in the background."""
     return subprocess.Popen(
         [PROGRAMS / "ansible-playbook", "-i", lab.inventory, RESTORE, *asking(**options)],
         cwd=ROOT,
@@ -167,19 +167,19 @@ def start(lab: RunningLab, **options: Any) -> subprocess.Popen[str]:
 
 
 def asking(**options: Any) -> list[str]:
-    """The options of a run."""
-    given = json.dumps({f"postgresql_restore_{name}": value for name, value in options.items()})
-    return ["--tags", "postgresql", "--extra-vars", given]
+    """Build the command-line arguments for a restore."""
+    variables = json.dumps({f"postgresql_restore_{name}": value for name, value in options.items()})
+    return ["--tags", "postgresql", "--extra-vars", variables]
 
 
 def phase(lab: RunningLab) -> str:
-    """How far the restore is that some member has a record of; empty when none has."""
+    """Return the restore phase recorded on any member, or an empty string if there is none."""
     records = [lab.run(host, f"cat {RECORD} 2>/dev/null || true") for host in MEMBERS]
     return next((str(json.loads(record)["phase"]) for record in records if record), "")
 
 
 def moment(ledger: Ledger) -> tuple[str, set[int]]:
-    """A time in the ledger, and the ids that were there by then."""
+    """Return a target time in the ledger, and the IDs committed by then."""
     ids = sorted(ledger.times)
     middle = (ledger.times[ids[-51]] + ledger.times[ids[-50]]) / 2
     return datetime.fromtimestamp(middle, UTC).isoformat(" "), set(ids[:-50])
@@ -194,12 +194,12 @@ def test_a_transaction_is_looked_at_given_up_looked_at_again_and_led_by(
     lab: RunningLab, cluster: Cluster, ledger: Ledger
 ) -> None:
     before = kept(lab, cluster)
-    look = {"xid": ledger.xid, "timeline": ledger.timeline, "inspect": True}
-    said = restored(lab, **look)
-    host = next(name for name in MEMBERS if f"{name} stands at the target" in " ".join(said.split()))
-    question = "SELECT max(id) FROM app.kept"
-    assert int(sql(lab, host, question, "/run/holdfast-postgresql-restore")) == ledger.last
-    assert leader(cluster()), "the cluster serves on while a person looks"
+    inspect_options = {"xid": ledger.xid, "timeline": ledger.timeline, "inspect": True}
+    output = restored(lab, **inspect_options)
+    host = next(name for name in MEMBERS if f"{name} stands at the target" in " ".join(output.split()))
+    query = "SELECT max(id) FROM app.kept"
+    assert int(sql(lab, host, query, "/run/holdfast-postgresql-restore")) == ledger.last
+    assert leader(cluster()), "the cluster keeps serving during inspection"
     other = restore(lab, name=POINT, timeline=ledger.timeline)
     assert other.returncode != 0
     assert "postgresql_restore_abandon" in other.stdout
@@ -208,8 +208,8 @@ def test_a_transaction_is_looked_at_given_up_looked_at_again_and_led_by(
 
     restored(lab, abandon=True)
     assert kept(lab, cluster) == before
-    restored(lab, **look)
-    restored(lab, **{**look, "inspect": False})
+    restored(lab, **inspect_options)
+    restored(lab, **{**inspect_options, "inspect": False})
     assert max(kept(lab, cluster)) == ledger.last
 
 
@@ -218,8 +218,8 @@ def test_a_transaction_is_looked_at_given_up_looked_at_again_and_led_by(
 def test_a_place_before_a_transaction_is_met_exactly(
     lab: RunningLab, cluster: Cluster, ledger: Ledger, target: str
 ) -> None:
-    place = {"xid": ledger.xid, "exclusive": True} if target == "xid" else {"name": POINT}
-    restored(lab, **place, timeline=ledger.timeline)
+    options = {"xid": ledger.xid, "exclusive": True} if target == "xid" else {"name": POINT}
+    restored(lab, **options, timeline=ledger.timeline)
     assert max(kept(lab, cluster)) == ledger.last - 1
 
 
@@ -235,29 +235,29 @@ def test_a_restore_point_that_nobody_made_is_named_and_given_up(lab: RunningLab,
 
 @pytest.mark.full
 def test_a_second_controller_is_refused(lab: RunningLab, cluster: Cluster, ledger: Ledger) -> None:
-    asked, there = moment(ledger)
-    first = start(lab, time=asked, timeline=ledger.timeline)
-    eventually(lambda: phase(lab) != "", 120, "the restore has begun")
-    second = restore(lab, time=asked, timeline=ledger.timeline)
-    said, _ = first.communicate(timeout=900)
+    target_time, expected = moment(ledger)
+    first = start(lab, time=target_time, timeline=ledger.timeline)
+    eventually(lambda: phase(lab) != "", 120, "the restore has started")
+    second = restore(lab, time=target_time, timeline=ledger.timeline)
+    output, _ = first.communicate(timeout=900)
     assert second.returncode != 0
     assert "another controller is at work: " in second.stdout
-    assert first.returncode == 0, said
-    assert kept(lab, cluster) == there
+    assert first.returncode == 0, output
+    assert kept(lab, cluster) == expected
 
 
 @pytest.mark.full
 @pytest.mark.parametrize("when", ["fetch", "reached"])
 def test_a_killed_restore_is_run_again(lab: RunningLab, cluster: Cluster, ledger: Ledger, when: str) -> None:
-    asked, there = moment(ledger)
-    given = asking(time=asked, timeline=ledger.timeline)
-    lab.killed(RESTORE, *given, when=lambda _: phase(lab) == when)
-    assert phase(lab), "it was not over"
-    again = restore(lab, time=asked, timeline=ledger.timeline)
-    while again.returncode and "another controller is at work" in again.stdout:  # its last step is
-        again = restore(lab, time=asked, timeline=ledger.timeline)
+    target_time, expected = moment(ledger)
+    arguments = asking(time=target_time, timeline=ledger.timeline)
+    lab.killed(RESTORE, *arguments, when=lambda _: phase(lab) == when)
+    assert phase(lab), "the restore is still unfinished"
+    again = restore(lab, time=target_time, timeline=ledger.timeline)
+    while again.returncode and "another controller is at work" in again.stdout:  # the killed run's last step is running
+        again = restore(lab, time=target_time, timeline=ledger.timeline)
     assert again.returncode == 0, again.stdout
-    assert kept(lab, cluster) == there
+    assert kept(lab, cluster) == expected
 
 
 @pytest.mark.full

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Newer packages, rebuilt from those that are installed, reach every member, also when the controller is killed."""
+"""Newer packages, rebuilt from the installed ones, reach every member, even if the controller is killed."""
 
 from __future__ import annotations
 
@@ -28,9 +28,9 @@ PACKAGES = ("patroni", "postgresql-17")
 
 
 def versions(lab: RunningLab) -> dict[str, set[str]]:
-    """Versions of each package over the members."""
-    found = newer_packages.versions(lab, MEMBERS, PACKAGES)
-    return {name: {versions[name] for versions in found.values()} for name in PACKAGES}
+    """Return the installed versions of each package across all members."""
+    installed = newer_packages.versions(lab, MEMBERS, PACKAGES)
+    return {name: {versions[name] for versions in installed.values()} for name in PACKAGES}
 
 
 def records(lab: RunningLab) -> list[dict[str, Any]]:
@@ -45,11 +45,11 @@ def _no_leftovers(lab: RunningLab) -> Iterator[None]:
 
 
 def refused(lab: RunningLab, reason: str, **variables: object) -> None:
-    """Try; it is refused for the reason, and every package stays as it is."""
+    """Assert that an upgrade is refused for the given reason and changes no package."""
     before = versions(lab)
-    done = lab.play(UPGRADE, "--tags", "postgresql", "--extra-vars", json.dumps(variables))
-    assert done.returncode != 0
-    assert reason in " ".join(done.stdout.split())
+    result = lab.play(UPGRADE, "--tags", "postgresql", "--extra-vars", json.dumps(variables))
+    assert result.returncode != 0
+    assert reason in " ".join(result.stdout.split())
     assert versions(lab) == before
 
 
@@ -59,13 +59,13 @@ def test_without_a_copy_to_go_back_to_nothing_changes(lab: RunningLab) -> None:
 
 def test_another_major_version_is_refused_before_anything_changes(lab: RunningLab) -> None:
     refused(lab, "postgresql_version is 16, and the cluster runs 17", postgresql_version=16)
-    done = lab.play(SITE, "--tags", "postgresql", "--extra-vars", "postgresql_version=16")
-    assert done.returncode != 0
-    said = " ".join(done.stdout.split())
+    result = lab.play(SITE, "--tags", "postgresql", "--extra-vars", "postgresql_version=16")
+    assert result.returncode != 0
+    output = " ".join(result.stdout.split())
     for host in MEMBERS:
-        assert re.search(rf"failed {host} Install the packages", said), said
-    assert "postgresql_version is 16, and /var/lib/postgresql/17/holdfast/PG_VERSION says 17" in said
-    assert "Set postgresql_version: 17" in said
+        assert re.search(rf"failed {host} Install the packages", output), output
+    assert "postgresql_version is 16, and /var/lib/postgresql/17/holdfast/PG_VERSION says 17" in output
+    assert "Set postgresql_version: 17" in output
 
 
 def test_an_open_transaction_stops_it_before_anything_changes(lab: RunningLab) -> None:
@@ -77,17 +77,17 @@ def test_an_open_transaction_stops_it_before_anything_changes(lab: RunningLab) -
 
 def test_a_prepared_transaction_stops_it(lab: RunningLab) -> None:
     service = PostgreSQL(lab)
-    more = json.dumps({"postgresql_parameters": {"max_prepared_transactions": 5}})
-    done = lab.play(SITE, "--tags", "postgresql", "--extra-vars", more)
-    assert done.returncode == 0, done.stdout
+    variables = json.dumps({"postgresql_parameters": {"max_prepared_transactions": 5}})
+    result = lab.play(SITE, "--tags", "postgresql", "--extra-vars", variables)
+    assert result.returncode == 0, result.stdout
     leader = service.leader()
     service.sql(leader, "BEGIN; CREATE TABLE forgotten (); PREPARE TRANSACTION 'forgotten'; SELECT pg_sleep(3)")
     try:
         refused(lab, "a transaction has been open for", postgresql_upgrade_longest_transaction=1)
     finally:
         service.sql(leader, "ROLLBACK PREPARED 'forgotten'")
-        done = lab.play(SITE, "--tags", "postgresql")
-    assert done.returncode == 0, done.stdout
+        result = lab.play(SITE, "--tags", "postgresql")
+    assert result.returncode == 0, result.stdout
 
 
 def test_replicas_first_the_leader_last_and_no_commit_is_lost(
@@ -97,11 +97,11 @@ def test_replicas_first_the_leader_last_and_no_commit_is_lost(
     leader, run = service.leader(), f"{time.time_ns():x}"
     host = service.clients[0]
     with writing(Ledger(lab, host, service.rate), service.client, service.prepare(host, run), "upgrade") as entries:
-        begin = time.monotonic()
-        done = lab.play(UPGRADE, "--tags", "postgresql")
-        seconds = time.monotonic() - begin
-    assert done.returncode == 0, done.stdout
-    assert all(len(found) == 1 and found.pop().endswith("+lab1") for found in versions(lab).values())
+        start = time.monotonic()
+        result = lab.play(UPGRADE, "--tags", "postgresql")
+        seconds = time.monotonic() - start
+    assert result.returncode == 0, result.stdout
+    assert all(len(installed) == 1 and installed.pop().endswith("+lab1") for installed in versions(lab).values())
     members = cluster()
     assert members[leader]["Role"] != "Leader"
     assert {member["State"] for name, member in members.items() if member["Role"] != "Leader"} == {"streaming"}
@@ -110,7 +110,7 @@ def test_replicas_first_the_leader_last_and_no_commit_is_lost(
     numbers, gap = acknowledged(entries)
     with capsys.disabled():
         print(f"\nupgraded in {seconds:.0f} s: {len(numbers)} acknowledged, longest write gap {gap:.1f} s")
-    assert all(numbers <= set(held) for held in service.present(run).values())
+    assert all(numbers <= set(stored) for stored in service.present(run).values())
     assert gap < 10
     again = lab.play(UPGRADE, "--tags", "postgresql")
     assert again.returncode == 0, again.stdout
@@ -124,9 +124,9 @@ def test_a_killed_upgrade_goes_on_where_it_was(lab: RunningLab, cluster: Cluster
         UPGRADE, "--tags", "postgresql",
         when=lambda _: any(version.endswith("+lab2") for version in versions(lab)["patroni"]),
     )  # fmt: skip
-    done = lab.play(UPGRADE, "--tags", "postgresql")
-    assert done.returncode == 0, done.stdout
-    assert all(len(found) == 1 and found.pop().endswith("+lab2") for found in versions(lab).values())
+    result = lab.play(UPGRADE, "--tags", "postgresql")
+    assert result.returncode == 0, result.stdout
+    assert all(len(installed) == 1 and installed.pop().endswith("+lab2") for installed in versions(lab).values())
     outcomes = [record["outcome"] for record in records(lab)[-3:]]
     assert outcomes == ["started", "started", "succeeded"]
     shown = lab.play(ROOT / "playbooks/evidence.yml")

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Faults under load lose nothing that was acknowledged; a run afterwards changes nothing; mistakes harm nobody."""
+"""Faults under load lose no acknowledged commit, a later run changes nothing, and invalid settings do no harm."""
 
 from __future__ import annotations
 
@@ -35,7 +35,7 @@ def healthy(lab: RunningLab) -> bool:
 
 
 def figures(lab: RunningLab, tmp_path: Path, *options: str) -> dict[str, Any]:
-    """Run the site; the progress callback's figures of the services."""
+    """Run the site playbook, and return the progress callback's statistics per service."""
     file = tmp_path / "figures.json"
     argv: list[str | Path] = [ROOT / ".venv/bin/ansible-playbook", "-i", lab.inventory, SITE, *options]
     run = subprocess.run(
@@ -47,7 +47,7 @@ def figures(lab: RunningLab, tmp_path: Path, *options: str) -> dict[str, Any]:
 
 @pytest.fixture(scope="module")
 def service(lab: RunningLab) -> PostgreSQL:
-    """It asks the inventory once for all tests."""
+    """A shared service object, so that the inventory is queried only once."""
     return PostgreSQL(lab)
 
 
@@ -57,7 +57,7 @@ def round_of(
     capsys: pytest.CaptureFixture[str],
     meanwhile: Callable[[Fault], None] | None = None,
 ) -> None:
-    """A fault under load. Seconds are judged by `make chaos`: here they would be those of a busy machine."""
+    """Inject a fault under load. Timings are left to `make chaos`, because they are unreliable on a busy machine."""
     result = perform(service, fault, Random(1), meanwhile)  # noqa: S311
     with capsys.disabled():
         print(f"\n{table([result])}")
@@ -72,7 +72,7 @@ def round_of(
     [
         pytest.param(name, marks=[pytest.mark.contract] if name == "kill-postmaster" else [])
         for name in PostgreSQL.faults
-        if name != "zone-kill"  # that one is below
+        if name != "zone-kill"  # tested separately below
     ],
 )
 def test_a_fault_under_load_loses_no_acknowledged_commit(
@@ -90,18 +90,18 @@ def test_a_lost_zone_loses_no_commit_verify_names_it_and_a_run_afterwards_change
     def verify(fault: Fault) -> None:
         seen["verify"] = lab.play(VERIFY)
         seen["dead"] = fault.victims[0]
-        eventually(lambda: service.leader() != fault.victims[0], 90, "another leader")
+        eventually(lambda: service.leader() != fault.victims[0], 90, "another member is the leader")
         seen["leader"] = service.leader()
-        eventually(lambda: Holdfast(lab).services()["postgresql"]["state"] == "degraded", 60, "status sees it serve")
+        eventually(lambda: Holdfast(lab).services()["postgresql"]["state"] == "degraded", 60, "status reports degraded")
 
     round_of(service, "zone-kill", capsys, verify)
     assert seen["verify"].returncode != 0
     assert seen["dead"] in seen["verify"].stdout
     assert "nreachable: zone " in " ".join(seen["verify"].stdout.split())
-    eventually(lambda: healthy(lab), 120, "everything is back in sync after the zone was healed")
-    done = figures(lab, tmp_path)
-    assert {name: item["changed"] for name, item in done.items() if item["changed"]} == {}
-    assert service.leader() == seen["leader"], "neither the zone's return nor a run moves a leader"
+    eventually(lambda: healthy(lab), 120, "everything is back in sync after the zone recovers")
+    applied = figures(lab, tmp_path)
+    assert {name: item["changed"] for name, item in applied.items() if item["changed"]} == {}
+    assert service.leader() == seen["leader"], "neither the zone's recovery nor a run changes the leader"
 
 
 def test_a_failover_after_replicas_reconnected_does_not_wait_for_a_dead_backup_store(
@@ -115,7 +115,7 @@ def test_a_failover_after_replicas_reconnected_does_not_wait_for_a_dead_backup_s
         fetching.update(host for host in replicas if lab.run(host, "pgrep -f '[a]rchive-get' || true").strip())
         return any(service.sql(host, "SELECT pg_is_in_recovery()").strip() == "f" for host in replicas)
 
-    # Without writes, the replicas ask for the same segment after both interruptions and in the failover.
+    # Without writes, the replicas request the same segment after both interruptions and during the failover.
     service.sql(leader, "SELECT pg_switch_wal()")
     lab.stop(store)
     try:
@@ -171,25 +171,25 @@ def test_a_run_on_one_member_alone_changes_nothing_and_harms_nobody(
 def test_a_mistake_leaves_the_running_cluster_alone(
     lab: RunningLab, cluster: Cluster, variables: dict[str, object], reason: str
 ) -> None:
-    owned = "sudo sha256sum /etc/patroni/config.yml /etc/pgbouncer/* /etc/haproxy/haproxy.cfg"
+    checksums = "sudo sha256sum /etc/patroni/config.yml /etc/pgbouncer/* /etc/haproxy/haproxy.cfg"
     started = "sudo -u postgres psql -At -c 'SELECT pg_postmaster_start_time()'"
-    before = (lab.ssh("data-b1", owned).stdout, lab.ssh("data-b1", started).stdout)
+    before = (lab.ssh("data-b1", checksums).stdout, lab.ssh("data-b1", started).stdout)
     result = lab.play(SITE, "--tags", "postgresql", "--extra-vars", json.dumps(variables))
     assert result.returncode != 0
     assert reason in result.stdout + result.stderr
-    assert (lab.ssh("data-b1", owned).stdout, lab.ssh("data-b1", started).stdout) == before
+    assert (lab.ssh("data-b1", checksums).stdout, lab.ssh("data-b1", started).stdout) == before
 
 
 def test_the_clusters_configuration_is_reconciled_completely(lab: RunningLab, tmp_path: Path) -> None:
     edit = "edit-config --force -q -s ttl=45 -p work_mem=77MB -s master_start_timeout=99"
     lab.ssh("data-a1", f"sudo patronictl -c /etc/patroni/config.yml {edit}")
     checked = figures(lab, tmp_path, "--check", "--tags", "postgresql")
-    done = figures(lab, tmp_path, "--tags", "postgresql")
-    assert checked["postgresql"]["changed"] == done["postgresql"]["changed"] == 1
-    shown = lab.ssh("data-a1", "sudo patronictl -c /etc/patroni/config.yml show-config").stdout
-    assert "ttl: 12" in shown
-    assert "work_mem" not in shown
-    assert "master_start_timeout" not in shown
+    applied = figures(lab, tmp_path, "--tags", "postgresql")
+    assert checked["postgresql"]["changed"] == applied["postgresql"]["changed"] == 1
+    config = lab.ssh("data-a1", "sudo patronictl -c /etc/patroni/config.yml show-config").stdout
+    assert "ttl: 12" in config
+    assert "work_mem" not in config
+    assert "master_start_timeout" not in config
 
 
 @pytest.mark.full
@@ -201,14 +201,14 @@ def test_a_setting_can_change_while_an_etcd_member_is_down(lab: RunningLab, tmp_
             assert f"default_pool_size = {size}" in lab.ssh("data-b1", "sudo cat /etc/pgbouncer/pgbouncer.ini").stdout
     finally:
         lab.ssh("data-c1", "sudo systemctl start etcd")
-    eventually(lambda: healthy(lab), 120, "three healthy members of etcd")
+    eventually(lambda: healthy(lab), 120, "all three etcd members are healthy")
 
 
 @pytest.mark.full
 def test_an_etcd_member_without_its_data_joins_again(lab: RunningLab, tmp_path: Path) -> None:
     lab.ssh("data-b1", "sudo systemctl stop etcd && sudo rm -rf /var/lib/etcd/holdfast")
     figures(lab, tmp_path, "--tags", "etcd")
-    eventually(lambda: healthy(lab), 120, "three healthy members of etcd")
+    eventually(lambda: healthy(lab), 120, "all three etcd members are healthy")
 
 
 @pytest.mark.contract
@@ -222,4 +222,4 @@ def test_a_setting_that_etcd_dies_of_stops_one_member_and_no_more(lab: RunningLa
     running = [lab.ssh(host, "systemctl is-active etcd", check=False).stdout.strip() for host in MEMBERS]
     assert sorted(running) in (["activating", "active", "active"], ["active", "active", "failed"])
     figures(lab, tmp_path, "--tags", "etcd")
-    eventually(lambda: healthy(lab), 120, "three healthy members of etcd")
+    eventually(lambda: healthy(lab), 120, "all three etcd members are healthy")

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What the stores hold of PostgreSQL, and what its account there may do: real logins from a member."""
+"""PostgreSQL's backups in the stores and its account's permissions, tested with real logins from a member."""
 
 from __future__ import annotations
 
@@ -23,49 +23,49 @@ KNOWN = "-o BatchMode=yes -o UserKnownHostsFile=/etc/pgbackrest/known_hosts -o S
 
 
 def as_postgres(lab: RunningLab, host: str, command: str, *, check: bool = True) -> str:
-    """What a command prints, errors included."""
+    """Run a command as postgres, and return its stdout and stderr."""
     return lab.run(host, f"runuser -u postgres -- bash -c {shlex.quote(command + ' 2>&1')}", check=check)
 
 
 def sftp(lab: RunningLab, store: str, commands: str, user: str = USER) -> str:
-    """What the store answers to a member that logs in with the service's key."""
+    """Run SFTP commands on a store from a member, with the service's key, and return the output."""
     login = f"sftp -b - -P 2222 -i /etc/pgbackrest/id_ed25519 {KNOWN} {user}@{lab.address(store)}"
     return as_postgres(lab, MEMBERS[0], f"printf '%s\n' {shlex.quote(commands)} | {login}", check=False)
 
 
 def leader(lab: RunningLab) -> str:
-    """The member that leads."""
-    asked = "psql -XAtqc 'SELECT pg_is_in_recovery()'"
-    return next(host for host in MEMBERS if as_postgres(lab, host, asked, check=False).strip() == "f")
+    """Return the current leader."""
+    query = "psql -XAtqc 'SELECT pg_is_in_recovery()'"
+    return next(host for host in MEMBERS if as_postgres(lab, host, query, check=False).strip() == "f")
 
 
 def report(lab: RunningLab) -> dict[str, Any]:
-    """What each store holds, told by the leader."""
+    """Return the contents of each store, as reported by the leader."""
     return dict(json.loads(as_postgres(lab, leader(lab), f"{PROGRAM} report"))["stores"])
 
 
 def test_every_store_has_a_full_copy_and_its_wal(lab: RunningLab) -> None:
-    held = report(lab)
-    assert sorted(held) == sorted(STORES)
-    for store in held.values():
-        newest = store["backups"][-1]
-        assert (newest["type"], newest["error"]) == ("full", False)
-        assert store["archive"][0]["max"] >= newest["archive"]["stop"]
+    stores = report(lab)
+    assert sorted(stores) == sorted(STORES)
+    for store in stores.values():
+        latest = store["backups"][-1]
+        assert (latest["type"], latest["error"]) == ("full", False)
+        assert store["archive"][0]["max"] >= latest["archive"]["stop"]
 
 
 def test_wal_reaches_every_store_soon_after_it_was_written(lab: RunningLab) -> None:
     sql = "SELECT pg_logical_emit_message(true, 'test', 'x'), pg_walfile_name(pg_switch_wal())"
     segment = as_postgres(lab, leader(lab), f'psql -XAtq -F " " -c "{sql}"').split()[1]
-    begin = time.monotonic()
+    start = time.monotonic()
     while not all(str(store["archive"][0]["max"]) >= segment for store in report(lab).values()):
-        assert time.monotonic() - begin < 90, f"{segment} is not in every store"
+        assert time.monotonic() - start < 90, f"{segment} is not in every store"
         time.sleep(1)
-    print(f"WAL in both stores after {time.monotonic() - begin:.1f} s")
+    print(f"WAL in both stores after {time.monotonic() - start:.1f} s")
 
 
 @pytest.mark.parametrize("store", STORES)
 def test_what_lies_in_a_store_is_encrypted(lab: RunningLab, store: str) -> None:
-    """OpenSSL's format of what is encrypted with a passphrase begins with this word."""
+    """Files that are passphrase-encrypted in OpenSSL's format start with this magic string."""
     files = lab.run(store, f"find /srv/holdfast/backup/{USER}/data -type f").split()
     assert len(files) > 5
     heads = lab.run(store, "for f in $(cat); do head -c 8 $f; echo; done", stdin="\n".join(files)).split()
@@ -92,21 +92,21 @@ def test_an_account_sees_its_own_directory_and_nothing_else(lab: RunningLab, sto
 @pytest.mark.parametrize("store", STORES)
 def test_an_account_gets_no_shell_and_no_tunnel(lab: RunningLab, store: str) -> None:
     login = f"timeout 20 ssh -p 2222 -i /etc/pgbackrest/id_ed25519 {KNOWN} {{}} {USER}@{lab.address(store)}"
-    said = as_postgres(lab, MEMBERS[0], login.format("") + " id < /dev/null", check=False)
-    assert "uid=" not in said
+    output = as_postgres(lab, MEMBERS[0], login.format("") + " id < /dev/null", check=False)
+    assert "uid=" not in output
     tunnel = "-N -o ExitOnForwardFailure=yes -R 127.0.0.1:9998:127.0.0.1:22"
     assert "remote port forwarding failed" in as_postgres(lab, MEMBERS[0], login.format(tunnel), check=False)
-    asked = f"timeout 20 ssh -W 127.0.0.1:22 {login.split(' ssh ', 1)[1].format('')} < /dev/null"
-    assert "prohibited" in as_postgres(lab, MEMBERS[0], asked, check=False)
+    forward = f"timeout 20 ssh -W 127.0.0.1:22 {login.split(' ssh ', 1)[1].format('')} < /dev/null"
+    assert "prohibited" in as_postgres(lab, MEMBERS[0], forward, check=False)
 
 
 def test_no_secret_of_backups_stands_where_others_can_read_it(lab: RunningLab, secret: Secret) -> None:
     key = secret("postgresql/backup_ssh").splitlines()[2]
-    look = (
+    search = (
         "f=$(mktemp) && cat > $f && find /etc /home /run /srv /tmp /usr/local /var -xdev -type f -perm /o+r ! -path $f "
         "-exec grep -lF -f $f {} + ; journalctl -q -o cat | grep -F -f $f; "
         "cat /proc/[0-9]*/cmdline | tr '\\0' '\\n' | grep -F -f $f; rm $f"
     )
     for host in (*MEMBERS, *STORES):
         for value in (secret("postgresql/backup"), key):
-            assert lab.run(host, look, stdin=value) == ""
+            assert lab.run(host, search, stdin=value) == ""

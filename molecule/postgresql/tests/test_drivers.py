@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Drivers get in with the settings that they name when they connect."""
+"""Drivers can connect with the startup parameters that they send."""
 
 from __future__ import annotations
 
@@ -52,8 +52,8 @@ def test_a_driver_names_settings(lab: RunningLab, program: str, options: Any, sa
     command = f"python3 -c {shlex.quote(HEAD + program.replace('OPTIONS', repr(options)))} 2>&1"
     argv = [*lab.lab.ssh_command(lab.address(CLIENT_HOST)), command]
     login = " ".join(lab.credential("postgresql/app_rw"))
-    said = subprocess.run(argv, input=login, capture_output=True, text=True, check=False, timeout=60).stdout
-    assert says in said.splitlines()[-1]
+    output = subprocess.run(argv, input=login, capture_output=True, text=True, check=False, timeout=60).stdout
+    assert says in output.splitlines()[-1]
 
 
 @pytest.mark.usefixtures("drivers")
@@ -61,8 +61,8 @@ def test_who_came_from_where_is_in_the_journal(lab: RunningLab) -> None:
     since = lab.run(MEMBERS[0], "date '+%F %T'").strip()
     user = lab.credential("postgresql/app_rw")[0]
     test_a_driver_names_settings(lab, PSYCOPG, "", "app")
-    said = "".join(
+    output = "".join(
         lab.run(member, f"journalctl -u pgbouncer -u haproxy --since '{since}' -o cat") for member in MEMBERS
     )
-    assert f"/{user}@" in said
-    assert f"{lab.address(CLIENT_HOST)}:" in said
+    assert f"/{user}@" in output
+    assert f"{lab.address(CLIENT_HOST)}:" in output

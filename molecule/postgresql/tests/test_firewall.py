@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Who gets in where: real connection attempts from every host to every port of every other one."""
+"""Firewall rules, tested with real connection attempts from every host to every port of every other host."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ from tests.integration.conftest import RunningLab
 DATA = ("data-a1", "data-b1", "data-c1")
 ALL = (*DATA, "app-c1")
 
-# Port, and who may reach it, on data hosts; written down here by hand, not computed by the code under test.
+# The allowed sources for each port on data hosts. Hard-coded, so that they do not depend on the code under test.
 ON_DATA_HOSTS = {
     22: (),
     2379: DATA,
@@ -25,11 +25,11 @@ ON_DATA_HOSTS = {
     5000: ALL,
     5001: ALL,
     8008: DATA,
-    9999: (),  # a listener of the test, which nobody declared
+    9999: (),  # the test's own listener, which no service declares
 }
 ON_APP_HOSTS = dict.fromkeys(ON_DATA_HOSTS, ())
 
-# Opens all connections at once; prints [[address, port, outcome], ...]. A drop is silence, hence the timeout.
+# Opens all connections at once and prints [[address, port, outcome], ...]. A dropped connection times out.
 PROBE = """
 import json, socket, sys
 from concurrent.futures import ThreadPoolExecutor
@@ -50,7 +50,7 @@ LISTENER = "systemd-run -q --unit=holdfast-listener python3 -m http.server 9999"
 
 @pytest.fixture(scope="module")
 def listeners(lab: RunningLab) -> Iterator[None]:
-    """Something that listens on a port which no service declares, on every host."""
+    """Listen on every host on a port that no service declares."""
     for host in ALL:
         lab.ssh(host, f"sudo {LISTENER}")
     for host in ALL:
@@ -62,15 +62,15 @@ def listeners(lab: RunningLab) -> Iterator[None]:
 
 @pytest.mark.parametrize("source", ALL)
 def test_declared_flows_pass_and_all_others_are_dropped(lab: RunningLab, listeners: None, source: str) -> None:
-    wanted = {
+    expected = {
         (lab.address(host), port): "open" if source in allowed else "dropped"
         for host in ALL
         if host != source
         for port, allowed in (ON_DATA_HOSTS if host in DATA else ON_APP_HOSTS).items()
     }
-    answer = lab.ssh(source, f"python3 -c '{PROBE}' '{json.dumps(list(wanted))}'").stdout
-    seen = {(address, port): outcome for address, port, outcome in json.loads(answer)}
-    assert seen == wanted
+    output = lab.ssh(source, f"python3 -c '{PROBE}' '{json.dumps(list(expected))}'").stdout
+    actual = {(address, port): outcome for address, port, outcome in json.loads(output)}
+    assert actual == expected
 
 
 def test_the_controller_gets_in_by_ssh_and_nowhere_else(lab: RunningLab) -> None:

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""HAProxy spares Patroni the health checks whose result it knows."""
+"""HAProxy does not send Patroni the health checks whose result it already has."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ with socket.socket(socket.AF_UNIX) as admin:
 
 
 def counts(lab, host):
-    """How many checks this host's HAProxy has made, and how many of them reached a Patroni."""
+    """Return how many checks this host's HAProxy has made, and how many of them reached Patroni."""
     rows = list(csv.DictReader(lab.run(host, "python3 -", STATISTICS).splitlines()))
     made = sum(int(row["stot"]) for row in rows if row["pxname"] == "checks")
     return made, sum(int(row["stot"]) for row in rows if row["svname"] == "patroni")

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What applications get, and what they don't."""
+"""PostgreSQL as applications see it: routing, privileges, settings and authentication."""
 
 from __future__ import annotations
 
@@ -80,12 +80,12 @@ def test_a_server_of_another_name_is_not_trusted(psql: Psql, lab: RunningLab) ->
 
 @pytest.mark.parametrize("owner", ["superuser", "replication", "patroni", "pgbouncer", "etcd"])
 def test_no_password_stands_where_others_can_read_it(lab: RunningLab, secret: Secret, owner: str) -> None:
-    look = (
+    search = (
         "f=$(mktemp) && cat > $f && "
         "find /etc /home /run /srv /tmp /var -xdev -type f -perm /o+r ! -path $f -exec grep -lF -f $f {} + ; "
         "journalctl -q -o cat | grep -F -f $f; cat /proc/[0-9]*/cmdline | tr '\\0' '\\n' | grep -F -f $f; rm $f"
     )
     for host in ("data-a1", "data-b1", "data-c1"):
-        argv = [*lab.lab.ssh_command(lab.address(host)), f"sudo sh -c {shlex.quote(look)}"]
+        argv = [*lab.lab.ssh_command(lab.address(host)), f"sudo sh -c {shlex.quote(search)}"]
         password = secret(f"postgresql/{owner}")
         assert subprocess.run(argv, input=password, capture_output=True, text=True, check=True).stdout == ""

@@ -1,32 +1,34 @@
 ---
 # Accounts
 # --------
-# Accounts, one for each service of the inventory that makes backups: `service`, `user` and `keys` (public keys) each.
+# Accounts, each with `service`, `user` and `keys` (public keys). Defaults to one for each service in the inventory that has backups.
 backup_store_accounts: "{{ lookup('holdfast.platform.backup_accounts') }}"
 
-# Disk space of an account, in bytes or with K, M, G or T; and of single services. It can grow later, and never shrinks.
+# Disk quota of each account, in bytes or with K, M, G or T. It can be increased later, but never shrinks.
 backup_store_quota: 20G
+
+# Per-service overrides of the disk quota, by service name.
 backup_store_quotas: {}
 
-# Whether the space is taken when the account is made. Without it several accounts may be promised the same space.
+# Whether to preallocate an account's space when it is created. Otherwise the quotas can overcommit the disk.
 backup_store_reserve: true
 
-# Days that a store holds on to what an account deletes, out of the account's reach; 0 for not at all. An account that is nearly full
-# gives up the oldest of it after two days.
+# Days to retain the files that an account deletes, out of that account's reach; 0 disables retention. When an account is nearly full, the oldest are
+# purged after two days.
 backup_store_keep_deleted: 7
 
 # SSH server
 # ----------
-# Port of the SFTP server; the host's own SSH server is another one.
+# Port of the SFTP server, which is separate from the host's SSH server.
 backup_store_port: "{{ lookup('holdfast.platform.port', 'backup_store', 'sftp') }}"
 
-# Key by which clients know the stores; all stores of a site have the same.
+# SSH host key that identifies the backup stores to clients. All stores of a site share it.
 backup_store_host_key: "{{ lookup('holdfast.platform.secret', 'backup_store/host_key') }}"
 
 # Rotation
 # --------
-# Phase that the verb `rotate` carries out; playbooks/rotate.yml sets it.
+# Phase that the `rotate` entry point runs. Set by playbooks/rotate.yml.
 backup_store_rotation_phase: "{{ rotation_phase | default('added') }}"
 
-# Whether the controller that is at work on one is known to be dead; `holdfast rotate SECRET -e rotate_take_over=true` sets it.
+# Whether to break the rotation lock of a controller that is known to be dead. Set by `holdfast rotate SECRET -e rotate_take_over=true`.
 backup_store_rotation_take_over: "{{ rotate_take_over | default(false) }}"

@@ -1,8 +1,8 @@
 ---
 title: Backups
 panels:
-  - title: Age of the newest copy
-    shows: By service and store. A line that only rises is a service without new copies.
+  - title: Age of the latest backup
+    shows: By service and backup store. A line that keeps rising means that the service has no new backups.
     unit: seconds
     query: >-
       time() - (

@@ -1,12 +1,12 @@
 ---
-# What the rest of the house knows of the hosts that keep backups.
+# Service descriptor for the backup stores.
 tier: ops
 kind: replicated
 after: [base]
 ports:
   sftp: {number: 2222}
 flows:
-  # Members of every service that makes backups; and empty data hosts, to restore onto.
+  # Members of every service that has backups, and empty data hosts as restore targets.
   - {from: [backups, tier/data], to: sftp}
 secrets:
   host_key: {kind: ssh_key, rotation: dual}
@@ -15,4 +15,4 @@ types:
   backup_store_keep_deleted: {type: duration, unit: d}
 units: [holdfast-backup-store.service]
 verbs: [main, verify, rotate]
-last: [rotate]    # services take a new value before who uses it does
+last: [rotate]    # servers accept a new secret before their clients use it

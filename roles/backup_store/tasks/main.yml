@@ -12,14 +12,14 @@
       - [/usr/sbin/sshd, -t, -f, /etc/holdfast/backup-store/sshd_config]
   register: __backup_store_bundle
 
-- name: Put aside the images that are given up
+- name: Move aside corrupt images whose data loss is confirmed
   ansible.builtin.command:
     argv: "{{ ['/usr/local/lib/holdfast/backup-store', 'give-up'] + __backup_store_given_up }}"
   when: __backup_store_given_up | length > 0
   register: __backup_store_aside
   changed_when: __backup_store_aside.stdout | length > 0
 
-- name: Run the store
+- name: Start or restart the backup store
   holdfast.platform.member:
     service: backup_store
     units: "{{ __backup_store_units }}"

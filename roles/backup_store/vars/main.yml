@@ -1,5 +1,5 @@
 ---
-# What this role calls things on the distributions that it knows.
+# Package and unit names on the supported distributions.
 __backup_store_packages: [openssh-server, openssh-client, e2fsprogs]
 __backup_store_unit: holdfast-backup-store.service
 __backup_store_accounts_unit: holdfast-backup-accounts.service
@@ -7,7 +7,7 @@ __backup_store_kept_timer: holdfast-backup-kept.timer
 __backup_store_units: ["{{ __backup_store_unit }}", "{{ __backup_store_accounts_unit }}", "{{ __backup_store_kept_timer }}"]
 __backup_store_self: "{{ lookup('holdfast.platform.hosts', 'backup_store') | selectattr('name', 'equalto', inventory_hostname) | first }}"
 
-# The files whose settings differ, and the public keys of each account, which sshd reads at each login.
+# Files with non-default settings, and each account's public keys, which sshd reads at every login.
 __backup_store_files:
   /etc/holdfast/backup-store/accounts.json: {unit: "{{ __backup_store_accounts_unit }}"}
   /etc/holdfast/backup-store/host_key: {mode: "0600", effect: reload}
@@ -20,18 +20,18 @@ __backup_store_keys: >-
   {{ dict(backup_store_accounts | map(attribute='user') | zip(backup_store_accounts))
   | holdfast.platform.authorized_keys('/etc/holdfast/backup-store/keys') }}
 
-# Disk space by service.
+# Quotas by service.
 __backup_store_spaces: >-
   {{ dict(backup_store_accounts | map(attribute='service') | product([backup_store_quota])) | combine(backup_store_quotas) }}
 
 __backup_store_checks:
   - argv: [ssh-keyscan, -T, "5", -t, ed25519, -p, "{{ backup_store_port | string }}", "{{ __backup_store_self.address }}"]
     expect: "{{ backup_store_host_key | holdfast.platform.ssh_public_key | regex_escape }}"
-    says: the SFTP server does not answer with its key
-  - {argv: [/usr/local/lib/holdfast/backup-store, check], expect: ^every account, says: an account is not as declared}
+    says: the SFTP server does not respond with its host key
+  - {argv: [/usr/local/lib/holdfast/backup-store, check], expect: ^every account, says: an account does not match the configuration}
 
-# The keys whose rotation is at the phase that is carried out.
+# The keys whose rotation is in the current phase.
 __backup_store_rotating: "{{ lookup('holdfast.platform.backup_rotation', backup_store_rotation_phase, 'backup_store').secrets }}"
 
-# Images of this or another store that may be lost, from the names that a person gave: a list, or a text with commas.
+# Images, on any backup store, whose data loss the operator has confirmed in a list or a comma-separated string.
 __backup_store_given_up: "{{ [site_give_up | default([])] | flatten | join(',') | split(',') | map('trim') | select('match', 'image/') | list }}"

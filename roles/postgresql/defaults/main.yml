@@ -1,70 +1,70 @@
 ---
 # Members
 # -------
-# Inventory group that holds the members of this cluster.
+# Inventory group that contains the members of this cluster.
 postgresql_group: postgresql
 
-# Hosts that are members: `name`, `address`, `zone` and `fqdn` each.
+# Member hosts, each with `name`, `address`, `zone` and `fqdn`. Defaults to the hosts in postgresql_group.
 postgresql_members: "{{ lookup('holdfast.platform.hosts', postgresql_group) }}"
 
-# Name of the cluster: its key in etcd, and what PostgreSQL shows as cluster_name. It can't change later.
+# Cluster name, used as its key in etcd and as PostgreSQL's cluster_name. It cannot be changed later.
 postgresql_cluster_name: "{{ site_name | default('holdfast') }}"
 
-# Major version.
+# PostgreSQL major version.
 postgresql_version: 17
 
-# Further packages on all members, such as those of extensions, postgresql-17-pgvector, and of locales, locales-all.
+# Additional packages for all members, such as extensions (postgresql-17-pgvector) and locales (locales-all).
 postgresql_packages: []
 
 # Ports
 # -----
-# PostgreSQL itself; only members connect to it.
+# PostgreSQL port. Only members connect to it.
 postgresql_server_port: "{{ lookup('holdfast.platform.port', 'postgresql', 'server') }}"
 
-# PgBouncer of a member.
+# PgBouncer port on each member.
 postgresql_pooled_port: "{{ lookup('holdfast.platform.port', 'postgresql', 'pooled') }}"
 
-# The pool of the leader, through any member.
+# Port on every member that routes clients to the leader's PgBouncer.
 postgresql_leader_port: "{{ lookup('holdfast.platform.port', 'postgresql', 'leader') }}"
 
-# The pools of the replicas, through any member.
+# Port on every member that routes clients to a replica's PgBouncer.
 postgresql_replicas_port: "{{ lookup('holdfast.platform.port', 'postgresql', 'replicas') }}"
 
-# Patroni's REST interface.
+# Port of the Patroni REST API.
 postgresql_patroni_port: "{{ lookup('holdfast.platform.port', 'postgresql', 'patroni') }}"
 
-# The metrics of PostgreSQL, PgBouncer and HAProxy. The port is open where somebody asks: at sites with Prometheus.
+# Port for PostgreSQL, PgBouncer and HAProxy metrics. It is open only at sites where Prometheus scrapes it.
 postgresql_haproxy_port: "{{ lookup('holdfast.platform.port', 'postgresql', 'haproxy') }}"
 
 # Cluster
 # -------
-# Synchronous replication: `quorum` (any standby of the set acknowledges), `on` (named standbys) or `off`. With `quorum` or `on` a commit
-# that was acknowledged is on two members in two zones.
+# Synchronous replication mode: `quorum` (any standby in the set acknowledges), `on` (named standbys) or `off`. With `quorum` or `on`, an acknowledged
+# commit is on two members in two zones.
 postgresql_synchronous_mode: quorum
 
-# How many standbys have to acknowledge a commit.
+# Number of standbys that must acknowledge a commit.
 postgresql_synchronous_node_count: 1
 
-# Whether writes stop when no standby is left to acknowledge them. Without it, one lone member goes on writing, and Patroni
-# lets nobody else take over until a standby has caught up.
+# Whether to block writes when no standby is available to acknowledge them. Otherwise the last member keeps accepting writes, and Patroni does not
+# fail over until a standby has caught up.
 postgresql_synchronous_mode_strict: false
 
-# Seconds that a leader may be silent before another member takes over; at least 10, and at least
-# postgresql_loop_wait + 2 * postgresql_retry_timeout.
+# Seconds that the leader can go without renewing its lease before a failover. Must be at least 10, and at least postgresql_loop_wait + 2 *
+# postgresql_retry_timeout.
 postgresql_ttl: 12
 
-# Seconds between two rounds of Patroni's loop.
+# Seconds between cycles of Patroni's HA loop.
 postgresql_loop_wait: 2
 
-# Seconds that an operation against etcd or PostgreSQL may take; ttl has to be at least loop_wait + 2 * retry_timeout.
+# Timeout in seconds for etcd and PostgreSQL operations. ttl must be at least loop_wait + 2 * retry_timeout.
 postgresql_retry_timeout: 5
 
-# Bytes of WAL that a replica may lack and still take over, when replication is not synchronous.
+# Maximum lag, in bytes of WAL, at which a replica can still be promoted when replication is asynchronous.
 postgresql_maximum_lag_on_failover: 1048576
 
 # Server parameters
 # -----------------
-# Most connections to the server.
+# Maximum number of connections to the server.
 postgresql_max_connections: 200
 
 # Memory for shared buffers.
@@ -73,29 +73,31 @@ postgresql_shared_buffers: 256MB
 # Statements that take longer than this are logged.
 postgresql_log_min_duration_statement: 1s
 
-# Whether each connection of a client is logged: HAProxy says where it came from, PgBouncer as whom.
+# Whether to log every client connection. HAProxy logs the source address and PgBouncer logs the user.
 postgresql_log_connections: true
 
-# Statements that pgAudit writes into the log, by class: ddl, role, write, read, function, misc, misc_set or all. Empty: no pgAudit. The
-# first class, and taking the last one away, restart the members under guard.
+# Statement classes that pgAudit logs: ddl, role, write, read, function, misc, misc_set or all. An empty list disables pgAudit. Adding the first class
+# or removing the last one causes a guarded rolling restart.
 postgresql_audit: []
 
-# Further parameters. They win over those that this role sets; where it needs its own, for TLS and the backup stores, they are refused.
+# Additional server parameters, which override the role's. Overrides of the parameters that TLS and backups depend on are rejected.
 postgresql_parameters: {}
 
 # Pools
 # -----
-# Most client connections of one PgBouncer.
+# Maximum number of client connections per PgBouncer.
 postgresql_pool_max_client_connections: 2000
 
-# Server connections of one pool (a user and a database), and how many all pools of one database may have together.
+# Maximum number of server connections per pool (one user and one database).
 postgresql_pool_size: 20
+
+# Maximum number of server connections per database, across all users.
 postgresql_pool_max_database_connections: 60
 
-# `transaction` or `session`.
+# When a server connection is released to other clients: after each `transaction` or after each `session`.
 postgresql_pool_mode: transaction
 
-# Settings that clients may name when they connect, and that have no effect then: the settings of their role count. Another one is refused.
+# Startup parameters that clients may send but that are ignored, so the settings of their role apply. Any others are rejected.
 postgresql_pool_ignored_parameters:
   - search_path
   - statement_timeout
@@ -105,119 +107,140 @@ postgresql_pool_ignored_parameters:
 
 # Databases
 # ---------
-# Databases with owner, schemas and extensions; roles; grants. The shapes are those of holdfast.platform.postgresql_state.
+# Databases by name, with owner, schemas and extensions. For the format, see `ansible-doc holdfast.platform.postgresql_state`.
 postgresql_databases: {}
+
+# Roles by name, in the format of the postgresql_state module. A role with `secret` gets its password from the site's secrets.
 postgresql_roles: {}
+
+# Privileges to grant to roles, in the format of the postgresql_state module.
 postgresql_grants: []
 
-# Further rules of pg_hba.conf, before the role's own, in the shape of the filter holdfast.platform.pg_hba.
+# Additional pg_hba.conf rules, placed before the role's own, in the format of the holdfast.platform.pg_hba filter.
 postgresql_hba: []
 
 # Restore
 # -------
-# Where a restore ends: a time with its zone (2026-11-21 14:03:00+00:00), a transaction, or a restore point. None of them: the newest state.
+# Recovery target time, with its time zone (2026-11-21 14:03:00+00:00). Without any target, the latest state is restored.
 postgresql_restore_time: ""
+
+# Recovery target transaction ID, instead of a time.
 postgresql_restore_xid: ""
+
+# Named restore point to recover to, instead of a time.
 postgresql_restore_name: ""
 
-# End before that transaction, or before what was committed at exactly that time.
+# Whether recovery stops before postgresql_restore_xid, or before commits at exactly postgresql_restore_time.
 postgresql_restore_exclusive: false
 
-# The timeline to follow when it is not the newest: number, 0 for the newest. What an earlier restore cut off is on the timeline before it.
+# Recovery target timeline, or 0 for the latest. History that an earlier restore abandoned is on the timeline before that restore.
 postgresql_restore_timeline: 0
 
-# Label of the backup to begin with, when it is not the newest before the target.
+# Label of the backup to restore from. Defaults to the latest backup before the target.
 postgresql_restore_set: ""
 
-# Stop at the target and let a person look; the same command without it goes on.
+# Whether to pause at the recovery target, on one member, for inspection. Rerun the command without this setting to continue.
 postgresql_restore_inspect: false
 
-# Give up a restore that was begun and not promoted yet.
+# Whether to abort a restore that has started but has not been promoted yet.
 postgresql_restore_abandon: false
 
 # Backups
 # -------
-# Stores that keep the copies, each one all of them; empty when the site has none, and then nothing is archived.
+# Backup stores, each of which receives every backup. Defaults to the site's backup stores. An empty list disables backups and WAL archiving.
 postgresql_backup_stores: "{{ lookup('holdfast.platform.backup_repositories', 'postgresql') }}"
 
-# Hours between two full copies; the WAL between them is archived continuously.
+# Hours between full backups. WAL is archived continuously in between.
 postgresql_backup_every: 6
 
-# Days within which every moment can be restored, and days for which the first copy of each week is kept.
+# Point-in-time recovery window, in days.
 postgresql_backup_days: 7
+
+# Days to retain the first full backup of each week.
 postgresql_backup_weekly_days: 90
 
-# Bytes of WAL that wait for a store that is down before the other ones go on without it; and that wait when all are down,
-# before the server gives them up and goes on without an archive.
+# Bytes of WAL to queue for a backup store that is down. Beyond this, archiving continues to the other stores only.
 postgresql_backup_hold: 536870912
+
+# Bytes of WAL to queue when all backup stores are down. Beyond this, the server drops WAL and continues without archiving.
 postgresql_backup_limit: 8589934592
 
-# Processes that compress and send a copy.
+# Number of processes that compress and upload a backup.
 postgresql_backup_processes: 1
 
-# Key with which the members log in to the stores, and the passphrase of what they keep.
+# SSH key that the members use to log in to the backup stores.
 postgresql_backup_key: "{{ lookup('holdfast.platform.secret', 'postgresql/backup_ssh') }}"
+
+# Passphrase that encrypts the backups.
 postgresql_backup_passphrase: "{{ lookup('holdfast.platform.secret', 'postgresql/backup') }}"
 
 # Drill
 # -----
-# What the restored copy has to answer: database, query, and the first value of the first row, as text.
+# Queries to check on the restored instance, each with `database`, `query` and `expect` (the first value of the first row, as a string).
 postgresql_drill_queries: []
 
-# When somebody began to make the empty host, in seconds since 1970; 0 when it was there. For the figures.
+# Unix time at which provisioning of the drill host started, or 0 if the host already existed. Used in the drill results.
 postgresql_drill_begun: 0
 
 # Access to etcd
 # --------------
-# Base URLs of the etcd members.
+# Base URLs of the etcd members. Defaults to the hosts in the etcd group.
 postgresql_etcd_endpoints: >-
   {{ lookup('holdfast.platform.hosts', 'etcd') | holdfast.platform.endpoints(lookup('holdfast.platform.port', 'etcd', 'client')) }}
 
-# User, password and key prefix there.
+# Patroni's user name in etcd.
 postgresql_etcd_user: "{{ lookup('holdfast.platform.user', 'postgresql/etcd', 'postgresql') }}"
+
+# Patroni's password in etcd.
 postgresql_etcd_password: "{{ lookup('holdfast.platform.secret', 'postgresql/etcd') }}"
+
+# Prefix of Patroni's keys in etcd.
 postgresql_etcd_prefix: /holdfast/postgresql/
 
 # Passwords
 # ---------
-# Of the database's superuser.
+# Password of the postgres superuser.
 postgresql_superuser_password: "{{ lookup('holdfast.platform.secret', 'postgresql/superuser') }}"
 
-# Of the role that replicas stream with, and its name.
+# Name of the role for streaming replication.
 postgresql_replication_user: "{{ lookup('holdfast.platform.user', 'postgresql/replication', 'replicator') }}"
+
+# Password of the role for streaming replication.
 postgresql_replication_password: "{{ lookup('holdfast.platform.secret', 'postgresql/replication') }}"
 
-# Of the role that rewinds a former leader.
+# Password of the role that rewinds a former leader so that it can rejoin as a replica.
 postgresql_rewind_password: "{{ lookup('holdfast.platform.secret', 'postgresql/rewind') }}"
 
-# Of the role with which PgBouncer looks up passwords, and its name.
+# Name of the role that PgBouncer uses to look up passwords.
 postgresql_pgbouncer_user: "{{ lookup('holdfast.platform.user', 'postgresql/pgbouncer', 'pgbouncer') }}"
+
+# Password of the role that PgBouncer uses to look up passwords.
 postgresql_pgbouncer_password: "{{ lookup('holdfast.platform.secret', 'postgresql/pgbouncer') }}"
 
-# Of Patroni's REST interface.
+# Password of the Patroni REST API.
 postgresql_patroni_password: "{{ lookup('holdfast.platform.secret', 'postgresql/patroni') }}"
 
 # Rotation
 # --------
-# Phase that the verb `rotate` carries out; playbooks/rotate.yml sets it.
+# Phase that the `rotate` entry point runs. Set by playbooks/rotate.yml.
 postgresql_rotation_phase: "{{ rotation_phase | default('added') }}"
 
-# Whether the controller that is at work on one is known to be dead; `holdfast rotate SECRET -e rotate_take_over=true` sets it.
+# Whether to break the rotation lock of a controller that is known to be dead. Set by `holdfast rotate SECRET -e rotate_take_over=true`.
 postgresql_rotation_take_over: "{{ rotate_take_over | default(false) }}"
 
-# Whether certificates that are old get their successors; `holdfast rotate --due` sets it.
+# Whether to renew certificates that are due for renewal. Set by `holdfast rotate --due`.
 postgresql_rotation_due: "{{ rotate_due | default(false) }}"
 
-# Seconds within which clients have to leave an old user; then the rotation stops, and goes on when it is run again.
+# Seconds to wait for clients to disconnect from the old user. After this timeout the rotation stops, and a rerun resumes it.
 postgresql_rotation_drain: 600
 
 # Removal and upgrade
 # -------------------
-# Member that the verb `remove` takes out of the cluster, dead or alive; `holdfast remove HOST` sets it.
+# Member that the `remove` entry point removes from the cluster, whether it is running or not. Set by `holdfast remove HOST`.
 postgresql_remove_member: "{{ remove_host | default('') }}"
 
-# Whether the removed member's data are deleted, too. They are kept otherwise.
+# Whether to also delete the removed member's data. By default it is kept.
 postgresql_remove_data: false
 
-# Seconds that a transaction may be open when an upgrade begins: the leader's switchover ends it.
+# Maximum age in seconds of an open transaction when an upgrade starts. The switchover aborts open transactions.
 postgresql_upgrade_longest_transaction: 300

@@ -10,10 +10,10 @@ groups:
           + 2 * (holdfast_backup_interval_seconds or holdfast_backup_finished_timestamp_seconds * 0 + 6 * 3600)) > 3600
         labels: {severity: critical}
         annotations:
-          summary: "{{ $labels.store }} has had no new copy of {{ $labels.service }} for {{ $value | humanizeDuration }}"
+          summary: "{{ $labels.store }} has had no new backup of {{ $labels.service }} for {{ $value | humanizeDuration }}"
           runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#copyold
 
-      # The exporters answer for a server that does not.
+      # The exporters keep responding when their server is down.
       - alert: MemberDown
         expr: >-
           up{job="postgresql/server"} == 1 unless on (host) pg_up == 1
@@ -21,7 +21,7 @@ groups:
         for: 2m
         labels: {severity: critical, service: postgresql}
         annotations:
-          summary: "{{ $labels.job }} on {{ $labels.host }} has not answered for 2 minutes"
+          summary: "{{ $labels.job }} on {{ $labels.host }} has not responded for 2 minutes"
           runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#memberdown
 
       - alert: PostgresqlConnections
@@ -29,7 +29,7 @@ groups:
         for: 5m
         labels: {severity: warning, service: postgresql}
         annotations:
-          summary: "PostgreSQL on {{ $labels.host }} has {{ $value | humanizePercentage }} of the connections that it takes"
+          summary: "PostgreSQL on {{ $labels.host }} is using {{ $value | humanizePercentage }} of max_connections"
           runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#postgresqlconnections
 
       - alert: PoolWaits
@@ -37,7 +37,7 @@ groups:
         for: 2m
         labels: {severity: warning, service: postgresql}
         annotations:
-          summary: "Clients of the database {{ $labels.database }} wait {{ $value | humanizeDuration }} for a connection on {{ $labels.host }}"
+          summary: "Clients of database {{ $labels.database }} have been waiting {{ $value | humanizeDuration }} for a connection on {{ $labels.host }}"
           runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#poolwaits
 
       - alert: ReplicaBehind
@@ -55,10 +55,10 @@ groups:
         for: 5m
         labels: {severity: warning, service: postgresql}
         annotations:
-          summary: "{{ $labels.host }} keeps {{ $value | humanize1024 }}B of WAL for {{ $labels.slot_name }}, which does not take it"
+          summary: "{{ $labels.host }} retains {{ $value | humanize1024 }}B of WAL for replication slot {{ $labels.slot_name }}, which is not consuming it"
           runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#slotgrows
 
-      # Of a cluster that had one: some want none.
+      # Only for clusters that recently had one: some use asynchronous replication on purpose.
       - alert: NoSynchronousStandby
         expr: >-
           sum by (scope) (patroni_sync_standby + patroni_quorum_standby) == 0
@@ -66,7 +66,7 @@ groups:
         for: 5m
         labels: {severity: critical, service: postgresql}
         annotations:
-          summary: "No standby of {{ $labels.scope }} confirms what PostgreSQL writes: losing the leader now loses data"
+          summary: "PostgreSQL cluster {{ $labels.scope }} has no synchronous standby: losing the leader now would lose data"
           runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#nosynchronousstandby
 
       # `up` is checked too: if a member goes down while Prometheus restarts, its last samples stay visible for 5 minutes.

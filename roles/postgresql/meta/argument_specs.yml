@@ -1,59 +1,58 @@
 ---
 argument_specs:
   main:
-    short_description: Form a PostgreSQL cluster or keep it as declared
-    description: The variables of defaults/main.yml, with their types.
+    short_description: Bootstrap a PostgreSQL cluster or converge it to the declared state
+    description: The variables in defaults/main.yml, with their types.
     options:
       postgresql_group:
-        description: Inventory group that holds the members of this cluster.
+        description: Inventory group that contains the members of this cluster.
         type: str
         default: postgresql
       postgresql_members:
-        description: 'Hosts that are members: name, address, zone and fqdn each. By default those of postgresql_group.'
+        description: Member hosts, each with name, address, zone and fqdn. Defaults to the hosts in postgresql_group.
         type: list
         elements: dict
       postgresql_cluster_name:
-        description: 'Name of the cluster: its key in etcd, and what PostgreSQL shows as cluster_name. It can''t change later.'
+        description: Cluster name, used as its key in etcd and as PostgreSQL's cluster_name. It cannot be changed later.
         type: str
         default: site_name | default('holdfast')
       postgresql_version:
-        description: Major version of PostgreSQL.
+        description: PostgreSQL major version.
         type: int
         default: 17
       postgresql_packages:
-        description: Further packages on all members, such as those of extensions, postgresql-17-pgvector, and of locales,
-          locales-all.
+        description: Additional packages for all members, such as extensions (postgresql-17-pgvector) and locales (locales-all).
         type: list
         elements: str
         default: []
       postgresql_server_port:
-        description: Port of PostgreSQL. Only members connect to it.
+        description: PostgreSQL port. Only members connect to it.
         type: int
         default: 5432
       postgresql_pooled_port:
-        description: Port of PgBouncer on each member.
+        description: PgBouncer port on each member.
         type: int
         default: 6432
       postgresql_leader_port:
-        description: Port that leads clients to the leader, on every member.
+        description: Port on every member that routes clients to the leader's PgBouncer.
         type: int
         default: 5000
       postgresql_replicas_port:
-        description: Port that leads clients to a replica, on every member.
+        description: Port on every member that routes clients to a replica's PgBouncer.
         type: int
         default: 5001
       postgresql_patroni_port:
-        description: Port of Patroni's REST interface.
+        description: Port of the Patroni REST API.
         type: int
         default: 8008
       postgresql_haproxy_port:
-        description: Port of the metrics of PostgreSQL, PgBouncer and HAProxy. It is open where somebody asks, at sites with
-          Prometheus.
+        description: Port for PostgreSQL, PgBouncer and HAProxy metrics. It is open only at sites where Prometheus scrapes
+          it.
         type: int
         default: 8404
       postgresql_synchronous_mode:
-        description: 'Synchronous replication: quorum (any standby of the set acknowledges), on (named standbys) or off. With
-          quorum or on a commit that was acknowledged is on two members in two zones.'
+        description: 'Synchronous replication mode: quorum (any standby in the set acknowledges), on (named standbys) or off.
+          With quorum or on, an acknowledged commit is on two members in two zones.'
         type: str
         choices:
           - quorum
@@ -61,34 +60,33 @@ argument_specs:
           - 'off'
         default: quorum
       postgresql_synchronous_node_count:
-        description: How many standbys have to acknowledge a commit.
+        description: Number of standbys that must acknowledge a commit.
         type: int
         default: 1
       postgresql_synchronous_mode_strict:
-        description: Whether writes stop when no standby is left to acknowledge them. Without it, one lone member goes on
-          writing, and Patroni lets nobody else take over until a standby has caught up.
+        description: Whether to block writes when no standby is available to acknowledge them. Otherwise the last member keeps
+          accepting writes, and Patroni does not fail over until a standby has caught up.
         type: bool
         default: false
       postgresql_ttl:
-        description: Seconds that a leader may be silent before another member takes over; at least 10, and at least loop_wait
-          + 2 * retry_timeout.
+        description: Seconds that the leader can go without renewing its lease before a failover. Must be at least 10, and
+          at least postgresql_loop_wait + 2 * postgresql_retry_timeout.
         type: int
         default: 12
       postgresql_loop_wait:
-        description: Seconds between two rounds of Patroni's loop.
+        description: Seconds between cycles of Patroni's HA loop.
         type: int
         default: 2
       postgresql_retry_timeout:
-        description: Seconds that an operation against etcd or PostgreSQL may take; ttl has to be at least loop_wait + 2 *
-          retry_timeout.
+        description: Timeout in seconds for etcd and PostgreSQL operations. ttl must be at least loop_wait + 2 * retry_timeout.
         type: int
         default: 5
       postgresql_maximum_lag_on_failover:
-        description: Bytes of WAL that a replica may lack and still take over, when replication is not synchronous.
+        description: Maximum lag, in bytes of WAL, at which a replica can still be promoted when replication is asynchronous.
         type: int
         default: 1048576
       postgresql_max_connections:
-        description: Most connections to the server.
+        description: Maximum number of connections to the server.
         type: int
         default: 200
       postgresql_shared_buffers:
@@ -100,12 +98,12 @@ argument_specs:
         type: str
         default: 1s
       postgresql_log_connections:
-        description: 'Whether each connection of a client is logged: HAProxy says where it came from, PgBouncer as whom.'
+        description: Whether to log every client connection. HAProxy logs the source address and PgBouncer logs the user.
         type: bool
         default: true
       postgresql_audit:
-        description: 'Statements that pgAudit writes into the log, by class. Empty: no pgAudit. The first class, and taking
-          the last one away, restart the members under guard.'
+        description: 'Statement classes that pgAudit logs: ddl, role, write, read, function, misc, misc_set or all. An empty
+          list disables pgAudit. Adding the first class or removing the last one causes a guarded rolling restart.'
         type: list
         elements: str
         choices:
@@ -119,31 +117,32 @@ argument_specs:
           - all
         default: []
       postgresql_parameters:
-        description: Further parameters. They win over those that this role sets; where it needs its own, for TLS and the
-          backup stores, they are refused.
+        description: Additional server parameters, which override the role's. Overrides of the parameters that TLS and backups
+          depend on are rejected.
         type: dict
         default: {}
       postgresql_pool_max_client_connections:
-        description: Most client connections of one PgBouncer.
+        description: Maximum number of client connections per PgBouncer.
         type: int
         default: 2000
       postgresql_pool_size:
-        description: Connections to the server that one user may have to one database.
+        description: Maximum number of server connections per pool (one user and one database).
         type: int
         default: 20
       postgresql_pool_max_database_connections:
-        description: Connections to the server that all users together may have to one database.
+        description: Maximum number of server connections per database, across all users.
         type: int
         default: 60
       postgresql_pool_mode:
-        description: When a connection to the server serves another client, after each transaction or after each session.
+        description: 'When a server connection is released to other clients: after each transaction or after each session.'
         type: str
         choices:
           - transaction
           - session
         default: transaction
       postgresql_pool_ignored_parameters:
-        description: Settings that clients may name when they connect, without any effect. Others are refused.
+        description: Startup parameters that clients may send but that are ignored, so the settings of their role apply. Any
+          others are rejected.
         type: list
         elements: str
         default:
@@ -153,118 +152,123 @@ argument_specs:
           - idle_in_transaction_session_timeout
           - jit
       postgresql_databases:
-        description: Databases by name, with owner, schemas and extensions, as the module postgresql_state takes them (ansible-doc
-          holdfast.platform.postgresql_state).
+        description: Databases by name, with owner, schemas and extensions. For the format, see ansible-doc holdfast.platform.postgresql_state.
         type: dict
         default: {}
       postgresql_roles:
-        description: Roles by name, as the module postgresql_state takes them. With secret, a role has its password from the
-          site's secrets.
+        description: Roles by name, in the format of the postgresql_state module. A role with secret gets its password from
+          the site's secrets.
         type: dict
         no_log: false
         default: {}
       postgresql_grants:
-        description: Rights of roles, as the module postgresql_state takes them.
+        description: Privileges to grant to roles, in the format of the postgresql_state module.
         type: list
         elements: dict
         default: []
       postgresql_hba:
-        description: Further rules of pg_hba.conf, before the role's own, in the shape of the filter holdfast.platform.pg_hba.
+        description: Additional pg_hba.conf rules, placed before the role's own, in the format of the holdfast.platform.pg_hba
+          filter.
         type: list
         elements: dict
         default: []
       postgresql_restore_time:
-        description: Time that a restore goes back to, with its zone (2026-11-21 14:03:00+00:00). Empty for the newest state.
+        description: Recovery target time, with its time zone (2026-11-21 14:03:00+00:00). Without any target, the latest
+          state is restored.
         type: str
         default: ''
       postgresql_restore_xid:
-        description: Transaction that a restore goes back to, in place of a time.
+        description: Recovery target transaction ID, instead of a time.
         type: str
         default: ''
       postgresql_restore_name:
-        description: Restore point that a restore goes back to, in place of a time.
+        description: Named restore point to recover to, instead of a time.
         type: str
         default: ''
       postgresql_restore_exclusive:
-        description: Whether a restore ends before postgresql_restore_xid, or before what was committed at exactly postgresql_restore_time.
+        description: Whether recovery stops before postgresql_restore_xid, or before commits at exactly postgresql_restore_time.
         type: bool
         default: false
       postgresql_restore_timeline:
-        description: 'The timeline to follow when it is not the newest: number, 0 for the newest. What an earlier restore
-          cut off is on the timeline before it.'
+        description: Recovery target timeline, or 0 for the latest. History that an earlier restore abandoned is on the timeline
+          before that restore.
         type: int
         default: 0
       postgresql_restore_set:
-        description: Label of the backup to begin with, when it is not the newest before the target.
+        description: Label of the backup to restore from. Defaults to the latest backup before the target.
         type: str
         default: ''
       postgresql_restore_inspect:
-        description: Whether a restore stops at its target, on one member, so that a person can look. The same command without
-          it goes on.
+        description: Whether to pause at the recovery target, on one member, for inspection. Rerun the command without this
+          setting to continue.
         type: bool
         default: false
       postgresql_restore_abandon:
-        description: Give up a restore that was begun and not promoted yet.
+        description: Whether to abort a restore that has started but has not been promoted yet.
         type: bool
         default: false
       postgresql_backup_stores:
-        description: Stores that keep the copies, each one all of them. An empty list makes no backups. By default the site's
-          backup stores.
+        description: Backup stores, each of which receives every backup. Defaults to the site's backup stores. An empty list
+          disables backups and WAL archiving.
         type: list
         elements: dict
       postgresql_backup_every:
-        description: Hours between two full copies; the WAL between them is archived continuously.
+        description: Hours between full backups. WAL is archived continuously in between.
         type: int
         default: 6
       postgresql_backup_days:
-        description: Days within which every moment can be restored.
+        description: Point-in-time recovery window, in days.
         type: int
         default: 7
       postgresql_backup_weekly_days:
-        description: Days for which the first copy of each week is kept.
+        description: Days to retain the first full backup of each week.
         type: int
         default: 90
       postgresql_backup_hold:
-        description: Bytes of WAL that wait for a store that is down. With more, the other stores go on without it.
+        description: Bytes of WAL to queue for a backup store that is down. Beyond this, archiving continues to the other
+          stores only.
         type: int
         default: 536870912
       postgresql_backup_limit:
-        description: Bytes of WAL that wait when all stores are down. With more, the server goes on without backups.
+        description: Bytes of WAL to queue when all backup stores are down. Beyond this, the server drops WAL and continues
+          without archiving.
         type: int
         default: 8589934592
       postgresql_backup_processes:
-        description: Processes that compress and send a copy.
+        description: Number of processes that compress and upload a backup.
         type: int
         default: 1
       postgresql_backup_key:
-        description: Key with which the members log in to the stores.
+        description: SSH key that the members use to log in to the backup stores.
         type: str
         no_log: true
         default: lookup('holdfast.platform.secret', 'postgresql/backup_ssh')
       postgresql_backup_passphrase:
-        description: Passphrase that encrypts the copies.
+        description: Passphrase that encrypts the backups.
         type: str
         no_log: true
         default: lookup('holdfast.platform.secret', 'postgresql/backup')
       postgresql_drill_queries:
-        description: 'What the restored copy has to answer: database, query, and the first value of the first row, as text.'
+        description: Queries to check on the restored instance, each with database, query and expect (the first value of the
+          first row, as a string).
         type: list
         elements: dict
         default: []
       postgresql_drill_begun:
-        description: When somebody began to make the empty host of a drill, in seconds since 1970; 0 when it was there.
+        description: Unix time at which provisioning of the drill host started, or 0 if the host already existed. Used in
+          the drill results.
         type: float
         default: 0
       postgresql_etcd_endpoints:
-        description: Base URLs of the etcd members. By default those of the group etcd.
+        description: Base URLs of the etcd members. Defaults to the hosts in the etcd group.
         type: list
         elements: str
       postgresql_etcd_user:
-        description: User of Patroni in etcd.
+        description: Patroni's user name in etcd.
         type: str
         default: lookup('holdfast.platform.user', 'postgresql/etcd', 'postgresql')
       postgresql_etcd_password:
-        description: Password of Patroni in etcd.
+        description: Patroni's password in etcd.
         type: str
         no_log: true
         default: lookup('holdfast.platform.secret', 'postgresql/etcd')
@@ -273,40 +277,40 @@ argument_specs:
         type: str
         default: /holdfast/postgresql/
       postgresql_superuser_password:
-        description: Password of the superuser postgres.
+        description: Password of the postgres superuser.
         type: str
         no_log: true
         default: lookup('holdfast.platform.secret', 'postgresql/superuser')
       postgresql_replication_user:
-        description: Name of the role that replicas stream with.
+        description: Name of the role for streaming replication.
         type: str
         default: lookup('holdfast.platform.user', 'postgresql/replication', 'replicator')
       postgresql_replication_password:
-        description: Password of the role that replicas stream with.
+        description: Password of the role for streaming replication.
         type: str
         no_log: true
         default: lookup('holdfast.platform.secret', 'postgresql/replication')
       postgresql_rewind_password:
-        description: Password of the role with which a former leader joins as a replica.
+        description: Password of the role that rewinds a former leader so that it can rejoin as a replica.
         type: str
         no_log: true
         default: lookup('holdfast.platform.secret', 'postgresql/rewind')
       postgresql_pgbouncer_user:
-        description: Name of the role with which PgBouncer looks up passwords.
+        description: Name of the role that PgBouncer uses to look up passwords.
         type: str
         default: lookup('holdfast.platform.user', 'postgresql/pgbouncer', 'pgbouncer')
       postgresql_pgbouncer_password:
-        description: Password of the role with which PgBouncer looks up passwords.
+        description: Password of the role that PgBouncer uses to look up passwords.
         type: str
         no_log: true
         default: lookup('holdfast.platform.secret', 'postgresql/pgbouncer')
       postgresql_patroni_password:
-        description: Password of Patroni's REST interface.
+        description: Password of the Patroni REST API.
         type: str
         no_log: true
         default: lookup('holdfast.platform.secret', 'postgresql/patroni')
       postgresql_rotation_phase:
-        description: Phase that the verb rotate carries out.
+        description: Phase that the rotate entry point runs. Set by playbooks/rotate.yml.
         type: str
         choices:
           - added
@@ -316,53 +320,57 @@ argument_specs:
           - retired
         default: added
       postgresql_rotation_take_over:
-        description: Whether the controller that is at work on a rotation is known to be dead.
+        description: Whether to break the rotation lock of a controller that is known to be dead. Set by holdfast rotate SECRET
+          -e rotate_take_over=true.
         type: bool
         default: false
       postgresql_rotation_due:
-        description: Whether certificates that are old get their successors.
+        description: Whether to renew certificates that are due for renewal. Set by holdfast rotate --due.
         type: bool
         default: false
       postgresql_rotation_drain:
-        description: Seconds that a rotation waits for clients to leave the old user.
+        description: Seconds to wait for clients to disconnect from the old user. After this timeout the rotation stops, and
+          a rerun resumes it.
         type: int
         default: 600
       postgresql_remove_member:
-        description: Member that the verb remove takes out of the cluster, dead or alive; holdfast remove HOST sets it.
+        description: Member that the remove entry point removes from the cluster, whether it is running or not. Set by holdfast
+          remove HOST.
         type: str
         default: remove_host | default('')
       postgresql_remove_data:
-        description: Whether the removed member's data are deleted, too. They are kept otherwise.
+        description: Whether to also delete the removed member's data. By default it is kept.
         type: bool
         default: false
       postgresql_upgrade_longest_transaction:
-        description: Seconds that a transaction may be open when an upgrade begins.
+        description: Maximum age in seconds of an open transaction when an upgrade starts. The switchover aborts open transactions.
         type: int
         default: 300
   backup:
-    short_description: Make a full copy in every store now
-    description: Takes the variables of the entry point main.
+    short_description: Take a full backup to every backup store now
+    description: Uses the variables of the main entry point.
     options: {}
   verify:
-    short_description: Check a PostgreSQL cluster as its clients see it
-    description: Reads only. Takes the variables of the entry point main.
+    short_description: Check a PostgreSQL cluster from a client's perspective
+    description: Read-only. Uses the variables of the main entry point.
     options: {}
   restore:
-    short_description: Restore the cluster to the newest state, a time, a transaction or a restore point
-    description: Takes the variables of the entry point main, those of the section Restore above all. Needs all members.
+    short_description: Restore the cluster to the latest state, a point in time, a transaction or a restore point
+    description: Uses the variables of the main entry point, mainly those in the Restore section. Requires all members.
     options: {}
   remove:
-    short_description: Take a member out of a PostgreSQL cluster
-    description: Takes the variables of the entry point main. The member may be dead.
+    short_description: Remove a member from a PostgreSQL cluster
+    description: Uses the variables of the main entry point. The member may be down.
     options: {}
   upgrade:
-    short_description: Bring the packages of a PostgreSQL cluster to their newest versions
-    description: Takes the variables of the entry point main. One member at a time, the leader last; the major version stays.
+    short_description: Upgrade the packages of a PostgreSQL cluster to their latest versions
+    description: Uses the variables of the main entry point. Upgrades one member at a time, the leader last, within the major
+      version.
   drill:
-    short_description: Restore the newest backup onto a host that is no member, prove it, and remove it
-    description: Takes the variables of the entry point main, those of the section Drill above all.
+    short_description: Restore the latest backup to a non-member host, verify it, and remove it
+    description: Uses the variables of the main entry point, mainly those in the Drill section.
     options: {}
   rotate:
-    short_description: The cluster's part in the rotation of its secrets
-    description: Takes the variables of the entry point main. Can be run any number of times.
+    short_description: Rotate the secrets of a PostgreSQL cluster
+    description: Uses the variables of the main entry point. Safe to rerun.
     options: {}

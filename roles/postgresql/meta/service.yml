@@ -1,16 +1,16 @@
 ---
-# What the rest of the house knows of PostgreSQL with Patroni, PgBouncer and HAProxy.
+# Service descriptor for PostgreSQL with Patroni, PgBouncer and HAProxy.
 title: PostgreSQL
 tier: data
 kind: replicated
 after: [etcd]
 ports:
   server: {number: 5432, closed: true}     # PostgreSQL itself: replication between members
-  pooled: {number: 6432}       # PgBouncer of one member
-  leader: {number: 5000}       # HAProxy: the pool of the leader, wherever it is
-  replicas: {number: 5001}     # HAProxy: the pools of the replicas
-  patroni: {number: 8008}      # Patroni's REST interface
-  haproxy: {number: 8404}      # the metrics of PostgreSQL, PgBouncer and HAProxy, at sites with Prometheus
+  pooled: {number: 6432}       # PgBouncer on each member
+  leader: {number: 5000}       # HAProxy: routes to the current leader's PgBouncer
+  replicas: {number: 5001}     # HAProxy: routes to the replicas' PgBouncers
+  patroni: {number: 8008}      # Patroni REST API
+  haproxy: {number: 8404}      # PostgreSQL, PgBouncer and HAProxy metrics, at sites with Prometheus
 flows:
   - {from: postgresql, to: server}
   - {from: postgresql, to: pooled}
@@ -21,12 +21,12 @@ flows:
   - {from: tier/app, to: leader}
   - {from: tier/app, to: replicas}
 secrets:
-  superuser: {length: 32, rotation: replace}         # programs of ours alone log in with it, over the network
-  replication: {length: 32, rotation: alternate}     # a standby that comes back in between would hold up commits
-  rewind: {length: 32, rotation: replace}            # needed when a former leader comes back; refused, Patroni tries again
-  pgbouncer: {length: 32, rotation: alternate}       # each login of a client needs one of it
-  patroni: {length: 32, rotation: replace}           # a member of Patroni knows one
-  etcd: {length: 32, rotation: alternate}            # the leader's lease hangs on it
+  superuser: {length: 32, rotation: replace}         # only Holdfast's own tools use it, over the network
+  replication: {length: 32, rotation: alternate}     # a standby that reconnects mid-rotation would block commits
+  rewind: {length: 32, rotation: replace}            # needed when a former leader rejoins; Patroni retries if it is rejected
+  pgbouncer: {length: 32, rotation: alternate}       # every client login needs a password lookup by this user
+  patroni: {length: 32, rotation: replace}           # a Patroni member accepts only one password
+  etcd: {length: 32, rotation: alternate}            # the leader's lease depends on it
 certificates:
   postgresql: {owner: postgres, group: postgres, usage: [server, client], names: [postgresql], ports: [server, pooled, patroni, haproxy]}
 metrics:
@@ -65,4 +65,4 @@ connect:
   settings: {databases: postgresql_databases}
   example: [psql, "host={name} port={port} user={user} dbname={databases} sslmode=verify-full sslrootcert={ca}"]
 verbs: [main, verify, backup, restore, upgrade, remove, drill, rotate]
-hosts: {drill: "{{ drill_group | default('pool_spare') }}"}     # hosts that are no members
+hosts: {drill: "{{ drill_group | default('pool_spare') }}"}     # hosts that are not members

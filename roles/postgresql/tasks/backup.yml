@@ -1,10 +1,10 @@
 ---
-- name: Make a full copy in every store
+- name: Take a full backup to every backup store
   holdfast.platform.postgresql_backup:
     give_up: "{{ site_give_up | default([]) }}"
   register: __postgresql_backup
 
-- name: Keep the figures
+- name: Record the results for the audit log
   ansible.builtin.set_fact:
     recorded_figures: "{{ __postgresql_backups | map(attribute='figures') | first | default({}) }}"  # noqa: var-naming[no-role-prefix]
   vars:

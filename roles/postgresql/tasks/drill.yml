@@ -1,6 +1,6 @@
 ---
-# On a host that is no member. What is written here is of nobody's concern: nothing is archived, no other server is followed.
-- name: Drill
+# Runs on a host that is not a member. Writes here affect nothing else: the server neither archives nor replicates from another server.
+- name: Run the restore drill
   module_defaults:
     holdfast.platform.postgresql_drill:
       stanza: "{{ postgresql_cluster_name }}"
@@ -8,15 +8,15 @@
       data_dir: "{{ __postgresql_drill_data }}"
       parameters: "{{ __postgresql_dynamic.postgresql.parameters }}"
   block:
-    - name: Install what a restore needs
+    - name: Install and configure PostgreSQL and pgBackRest
       ansible.builtin.import_tasks: drill/prepare.yml
 
-    - name: Restore the newest backup
+    - name: Restore the latest backup
       holdfast.platform.postgresql_drill:
         state: restored
       register: __postgresql_drill_restored
 
-    - name: Put today's passwords in force
+    - name: Apply the current passwords
       holdfast.platform.postgresql_state:
         hosts: ["/run/holdfast-postgresql-drill"]
         port: 5499
@@ -25,14 +25,14 @@
         grants: "{{ __postgresql_drill_of.postgresql_grants | default([]) }}"
         pool_user: pgbouncer
 
-    - name: Examine the copy
+    - name: Verify the restored instance
       holdfast.platform.postgresql_drill:
         state: verified
         queries: "{{ __postgresql_drill_of.postgresql_drill_queries | default(postgresql_drill_queries) }}"
         logins: "{{ dict(__postgresql_drill_users | map(attribute='key') | zip(__postgresql_drill_users | map(attribute='value.password'))) }}"
       register: __postgresql_drill_verified
 
-    - name: Keep the figures
+    - name: Record the results for the audit log
       ansible.builtin.set_fact:
         # noqa: var-naming[no-role-prefix]
         recorded_figures: >-
@@ -40,15 +40,15 @@
           | combine({'provision_seconds': (__postgresql_drill_restored.begin - postgresql_drill_begun | float) | round(1)
           if postgresql_drill_begun | float else 0.0}) }}
 
-    - name: Say what was proven
+    - name: Show the drill results
       ansible.builtin.debug:
         msg: >-
           provision {{ recorded_figures.provision_seconds }} s |
           restore {{ (recorded_figures.fetch_seconds + recorded_figures.recover_seconds) | round(1) }} s |
-          verify {{ recorded_figures.verify_seconds }} s | {{ recorded_figures.bytes }} bytes of backup {{ recorded_figures.backup }} out of repository
-          {{ recorded_figures.repository }} | newest commit {{ recorded_figures.reached_time }}, {{ recorded_figures.rpo }} s old |
-          {{ recorded_figures.rows }} rows, {{ recorded_figures.tables }} tables and {{ recorded_figures.indexes }} indexes are sound
+          verify {{ recorded_figures.verify_seconds }} s | {{ recorded_figures.bytes }} bytes of backup {{ recorded_figures.backup }} from repository
+          {{ recorded_figures.repository }} | latest commit {{ recorded_figures.reached_time }}, {{ recorded_figures.rpo }} s old |
+          {{ recorded_figures.rows }} rows, {{ recorded_figures.tables }} tables and {{ recorded_figures.indexes }} indexes are intact
       when: not ansible_check_mode
   always:
-    - name: Remove the copy, and what restored it
+    - name: Remove the restored instance and its configuration
       ansible.builtin.import_tasks: drill/clean.yml

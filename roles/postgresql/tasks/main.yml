@@ -1,9 +1,9 @@
 ---
-- name: Install and configure
+- name: Install and configure PostgreSQL
   ansible.builtin.import_tasks: main/prepare.yml
 
-# Where no member has data, Patroni founds a cluster: not beside the copies of one that may be wanted back.
-- name: Look for an older cluster in the backup stores
+# If no member has data, Patroni bootstraps a new cluster. Prevent that while backups of a previous cluster could still be restored.
+- name: Refuse to bootstrap if backups of a previous cluster exist
   holdfast.platform.postgresql_founding:
     stanza: "{{ postgresql_cluster_name }}"
     prefix: "{{ postgresql_etcd_prefix }}{{ postgresql_cluster_name }}/"
@@ -11,9 +11,9 @@
     guard: "{{ __postgresql_guard }}"
   when: __postgresql_new and postgresql_backup_stores | length > 0
 
-# Each member may lead one day. In check mode the packages may not be there yet.
-- name: See which locales and extensions the members have
-  ansible.builtin.shell: # two programs, one call
+# Any member can become the leader. In check mode, the packages may not be installed yet.
+- name: List the locales and extensions on each member
+  ansible.builtin.shell: # two commands in one call
     cmd: locale -a; basename --suffix=.control *.control
     chdir: "/usr/share/postgresql/{{ postgresql_version }}/extension"
   changed_when: false
@@ -22,8 +22,8 @@
     - __postgresql_new
   register: __postgresql_has
 
-# Of somebody else, who may want it to be the first member.
-- name: Look for a server that was there before
+# A server that Holdfast did not install, which the operator may want to adopt as the first member.
+- name: Check for an existing server to adopt
   holdfast.platform.postgresql_adopt:
     adopt: "{{ site_adopt | default([]) }}"
     give_up: "{{ site_give_up | default([]) }}"
@@ -41,10 +41,10 @@
   when: not __postgresql_installed.data
   any_errors_fatal: true
 
-- name: Run the member
+- name: Start or restart the member
   ansible.builtin.import_tasks: main/member.yml
 
-- name: Reconcile the cluster's configuration
+- name: Reconcile Patroni's dynamic configuration
   holdfast.platform.patroni_config:
     urls: "{{ __postgresql_patroni_urls }}"
     ca_path: "{{ __postgresql_pki }}/ca.crt"
@@ -56,10 +56,10 @@
     guard: "{{ __postgresql_guard }}"
   run_once: true
 
-- name: Reconcile what applications need
+- name: Reconcile the application databases and roles
   ansible.builtin.import_tasks: main/state.yml
 
-- name: Make the first copies
+- name: Take the initial backups
   holdfast.platform.postgresql_backup:
     due: true
   when: __postgresql_new and postgresql_backup_stores | length > 0

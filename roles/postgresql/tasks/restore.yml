@@ -1,10 +1,10 @@
 ---
-# One member is restored and recovers to the target while the others keep what they have; then it leads and they follow it.
-# docs/decisions/0013-restore.md says why, docs/operations/restore.md how to go about it.
-- name: Put on the members what a restore needs
+# One member is restored and recovers to the target while the others keep their data. It is then promoted, and the others rejoin as replicas.
+# See docs/decisions/0013-restore.md for the rationale and docs/operations/restore.md for the runbook.
+- name: Install and configure PostgreSQL for the restore
   ansible.builtin.import_tasks: main/prepare.yml
 
-- name: Restore or give up
+- name: Run or abort the restore
   module_defaults:
     holdfast.platform.postgresql_restore:
       stanza: "{{ postgresql_cluster_name }}"
@@ -21,21 +21,21 @@
       prefix: "{{ postgresql_etcd_prefix }}{{ postgresql_cluster_name }}/"
       guard: "{{ __postgresql_guard }}"
   block:
-    - name: See what the members have
+    - name: Inspect the state of each member
       holdfast.platform.postgresql_restore:
         step: look
       register: __postgresql_restore_look
 
-    - name: Restore
+    - name: Run the restore
       ansible.builtin.include_tasks: restore/run.yml
       when: not postgresql_restore_abandon | bool
 
-    - name: Give up
+    - name: Abort the restore
       ansible.builtin.include_tasks: restore/abandon.yml
       when: postgresql_restore_abandon | bool
 
   always:
-    - name: Let other controllers at it again
+    - name: Release the restore lock
       holdfast.platform.postgresql_restore:
         step: release
       run_once: true

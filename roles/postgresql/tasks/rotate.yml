@@ -1,24 +1,24 @@
 ---
-# The cluster accepts, and members use, what the secrets' versions say: of a user that alternates both in the middle of a rotation.
-- name: Keep other controllers out
+# The secret versions determine which passwords the cluster accepts and the members use. Mid-rotation, both alternating users are valid.
+- name: Lock out other controllers
   holdfast.platform.rotation:
     state: fenced
     owner: postgresql
     take_over: "{{ postgresql_rotation_take_over }}"
   when: __postgresql_rotating | length > 0
 
-- name: Follow the site's CA and the backup stores
+- name: Apply CA and backup store key changes
   ansible.builtin.include_tasks: main.yml
   when: __postgresql_follows
 
-# Where the server knows one password, it has the new one before its members use it.
-- name: Accept what is used now and next
+# For a user with a single password, the server gets the new password before the members use it.
+- name: Enable the current and the new passwords
   ansible.builtin.import_tasks: main/state.yml
   when: >-
     __postgresql_rotating | length > 0 and postgresql_rotation_phase in ['added', 'retired']
     or __postgresql_rotating_own | length > 0 and postgresql_rotation_phase == 'switched'
 
-- name: Try the new values from here
+- name: Test the new credentials from this member
   holdfast.platform.credentials:
     state: accepted
     credentials: "{{ __postgresql_new }}"
@@ -26,8 +26,8 @@
   vars:
     __postgresql_new: "{{ lookup('holdfast.platform.credentials', __postgresql_logins, phase='verified', version='next') }}"
 
-# They know both passphrases before the members use the new one, and the old one until they all do.
-- name: Open the repositories of the copies with what is used now and next
+# The repositories accept both passphrases before any member uses the new one, and keep the old one until all members have switched.
+- name: Enable the current and the new backup repository passphrases
   holdfast.platform.pgbackrest_keys:
     settings: /etc/holdfast/postgresql/backup.json
     phase: "{{ postgresql_rotation_phase }}"
@@ -35,24 +35,24 @@
   when: [__postgresql_rotating_copies | length > 0, postgresql_backup_stores | length > 0]
   register: __postgresql_opened
 
-- name: Make sure that the leader was there to do it
+- name: Check that the leader updated the repositories
   ansible.builtin.assert:
     that: ansible_play_hosts | map('extract', hostvars, ['__postgresql_opened', 'leader']) | select('true') | length > 0
-    fail_msg: "none of the members of this run leads, and only the leader makes copies; run it again without --limit, or when one leads"
+    fail_msg: "no member in this run is the leader, and only the leader takes backups; rerun without --limit, or once the cluster has a leader"
     quiet: true
   when: __postgresql_opened is not skipped
   run_once: true
 
-- name: Let this member use the new values
+- name: Switch this member to the new credentials
   when: (__postgresql_rotating_own + __postgresql_rotating_copies) | length > 0 and postgresql_rotation_phase == 'switched'
   block:
-    - name: Configure
+    - name: Write the new configuration
       ansible.builtin.import_tasks: main/files.yml
 
-    - name: Reload
+    - name: Reload the member
       ansible.builtin.import_tasks: main/member.yml
 
-- name: Wait until nobody uses the old users
+- name: Wait until no client is connected as an old user
   holdfast.platform.postgresql_sessions:
     roles: "{{ __postgresql_old_users }}"
     pooler_port: "{{ postgresql_pooled_port }}"
@@ -61,11 +61,11 @@
   vars:
     __postgresql_old_users: "{{ lookup('holdfast.platform.postgresql_roles', postgresql_roles, drained=true) }}"
 
-- name: Make sure that members use the new values
+- name: Check that the members use the new credentials
   ansible.builtin.include_tasks: rotate/drained.yml
   when: __postgresql_rotating_own | length > 0 and postgresql_rotation_phase == 'drained'
 
-- name: Make sure that the old values are refused
+- name: Check that the old credentials are rejected
   holdfast.platform.credentials:
     state: refused
     credentials: "{{ __postgresql_old }}"

@@ -1,6 +1,6 @@
 ---
-# Newest packages within the major version: replicas first, the leader last, one at a time. Run again, it goes on where it was cut off.
-- name: Make sure that the cluster is whole
+# Rolling upgrade to the latest packages within the major version: replicas first, the leader last. A rerun resumes an interrupted upgrade.
+- name: Check that the cluster is healthy
   holdfast.platform.postgresql_health:
     members: "{{ postgresql_members | map(attribute='name') }}"
     patroni_urls: "{{ __postgresql_patroni_urls }}"
@@ -8,22 +8,22 @@
     synchronous: "{{ __postgresql_dynamic.synchronous_mode != 'off' }}"
     user: "{{ postgresql_pgbouncer_user }}"
     password: "{{ postgresql_pgbouncer_password }}"
-    # A member that an upgrade before restarted may still be on its way.
+    # A member that a previous upgrade restarted may still be starting.
     patience: 60
   run_once: true
 
-- name: Look for a copy to go back to
+- name: Look up the backups available for rollback
   holdfast.platform.postgresql_backup_health:
     every: "{{ postgresql_backup_every * 3600 }}"
-  # A store that is down is no reason to keep old packages; only a copy that is missing everywhere is.
+  # One unavailable backup store does not block the upgrade. Only the lack of a backup in all stores does.
   failed_when: false
   when: postgresql_backup_stores | length > 0
   register: __postgresql_copies
 
-- name: Make sure that there is one
+- name: Require a backup for rollback
   ansible.builtin.assert:
     that: __postgresql_reasons | length == 0
-    fail_msg: "an upgrade wants a copy to go back to: {{ __postgresql_reasons | join('; ') }}. Make one: holdfast backup postgresql"
+    fail_msg: "an upgrade requires a backup for rollback: {{ __postgresql_reasons | join('; ') }}. To take one, run: holdfast backup postgresql"
     quiet: true
   vars:
     __postgresql_reasons: >-
@@ -31,8 +31,8 @@
   when: postgresql_backup_stores | length > 0
   run_once: true
 
-# A prepared transaction outlives a switchover, and an old one holds its locks for nobody: whoever began it has to end it.
-- name: Ask for the major version and the longest transaction
+# A prepared transaction survives a switchover, and an abandoned one keeps holding its locks. Its owner must commit it or roll it back.
+- name: Query the major version and the longest transaction
   ansible.builtin.command:
     argv:
       - runuser
@@ -50,29 +50,29 @@
   changed_when: false
   check_mode: false
   register: __postgresql_asked
-  # Where a run was cut off, the member that it was at may still be restarting.
+  # After an interrupted run, the member that was being upgraded may still be restarting.
   until: __postgresql_asked is succeeded
   retries: 40
   delay: 3
 
-- name: Make sure that the major version stays
+- name: Check that the major version is unchanged
   ansible.builtin.assert:
     that: __postgresql_majors == [postgresql_version | int]
     fail_msg: >-
-      postgresql_version is {{ postgresql_version }}, and the cluster runs {{ __postgresql_majors | join(', ') }}: this verb stays within a major version.
-      Set it back; to a new major version leads docs/operations/upgrade.md
+      postgresql_version is {{ postgresql_version }}, but the cluster runs {{ __postgresql_majors | join(', ') }}: this operation cannot change the
+      major version. Revert the setting; for a major upgrade, see docs/operations/upgrade.md
     quiet: true
   vars:
     __postgresql_majors: >-
       {{ ansible_play_hosts | map('extract', hostvars, ['__postgresql_asked', 'stdout']) | map('split', '|') | map('first') | map('int') | unique | list }}
   run_once: true
 
-- name: Make sure that no long transaction is cut off
+- name: Check that no long transaction would be aborted
   ansible.builtin.assert:
     that: __postgresql_open | max <= postgresql_upgrade_longest_transaction | int
     fail_msg: >-
       a transaction has been open for {{ __postgresql_open | max }} s on {{ dict(__postgresql_open | zip(ansible_play_hosts))[__postgresql_open | max] }};
-      an upgrade ends it. Wait for it, end it (a prepared one with ROLLBACK PREPARED), or raise postgresql_upgrade_longest_transaction
+      an upgrade would abort it. Wait for it to finish, end it (ROLLBACK PREPARED if it is prepared), or raise postgresql_upgrade_longest_transaction
       ({{ postgresql_upgrade_longest_transaction }})
     quiet: true
   vars:
@@ -80,7 +80,7 @@
       {{ ansible_play_hosts | map('extract', hostvars, ['__postgresql_asked', 'stdout']) | map('split', '|') | map('last') | map('int') | list }}
   run_once: true
 
-- name: Upgrade member by member
+- name: Run the rolling upgrade
   module_defaults:
     holdfast.platform.upgrade:
       service: postgresql
@@ -88,7 +88,7 @@
       units: "{{ __postgresql_units }}"
       guard: "{{ __postgresql_guard }}"
   block:
-    - name: Fetch what is due
+    - name: Download the pending package upgrades
       holdfast.platform.upgrade:
         state: fetched
       register: __postgresql_due

@@ -1,8 +1,8 @@
 ---
-# Backups are looked at whatever is wrong with the cluster: all of it is told in one run.
+# Check the backups even if the cluster check fails, so that one run reports all problems.
 - name: Check PostgreSQL
   block:
-    # Every member asks the cluster, goes the ways that clients go, and opens each database on its own server.
+    # Each member queries the cluster state, connects through the client ports, and opens every database on its own server.
     - name: Check the cluster
       holdfast.platform.postgresql_health:
         members: "{{ postgresql_members | map(attribute='name') }}"

@@ -1,6 +1,6 @@
 ---
-# What this role calls things on the distributions that it knows.
-# pgAudit is there before a site wants it: Patroni then restarts all members, those included that --limit leaves out.
+# Package names, paths and units on the supported distributions.
+# pgAudit is always installed: when a site enables it, Patroni restarts all members, including those that --limit excludes.
 __postgresql_packages: >-
   {{ __postgresql_server_packages + ['patroni', 'python3-etcd', 'pgbouncer', 'haproxy'] + (__postgresql_exporters if __postgresql_exported else [])
   + postgresql_packages | holdfast.platform.listed }}
@@ -17,31 +17,31 @@ __postgresql_package_units: >-
   'haproxy': 'haproxy.service', 'pgbackrest': 'holdfast-postgresql-backup.timer'},
   dict(__postgresql_exporters | zip(__postgresql_exporters | map('regex_replace', '$', '.service'))) if __postgresql_exported else {}) }}
 
-# They log in over the socket as who they are, and talk to HAProxy alone, which asks Prometheus for its certificate.
+# The exporters use peer authentication on the socket. Only HAProxy can reach them, and it requires a client certificate from Prometheus.
 __postgresql_exported: "{{ lookup('holdfast.platform.sources', 'postgresql', 'haproxy') | length > 0 }}"
 __postgresql_exporters: [prometheus-postgres-exporter, prometheus-pgbouncer-exporter]
 
-# Patroni owns the one cluster of a host; the package's own is never made.
+# Patroni manages the only cluster on the host, so the package must not create its default cluster.
 __postgresql_before_packages:
   /etc/postgresql-common/createcluster.d/holdfast.conf: "create_main_cluster = false\n"
 
-# Whether this run founds the cluster: none of its members had data.
+# Whether this run bootstraps the cluster, because no member had data.
 __postgresql_new: >-
   {{ ansible_play_hosts | map('extract', hostvars, ['__postgresql_installed', 'data']) | select | length == 0 }}
 
-# Patroni's own roles.
+# Passwords of the roles that Patroni uses.
 __postgresql_passwords: >-
   {{ {'postgres': postgresql_superuser_password, 'rewind': postgresql_rewind_password,
       postgresql_replication_user: postgresql_replication_password} }}
 
-# The name by which clients call the cluster; every member answers to it.
+# The DNS name that clients connect to. It is valid for every member.
 __postgresql_name: "postgresql.{{ site_domain | default('internal') }}"
 
 __postgresql_pki: /etc/holdfast/pki/postgresql
 __postgresql_self: "{{ postgresql_members | selectattr('name', 'equalto', inventory_hostname) | first }}"
 __postgresql_patroni_urls: "{{ postgresql_members | holdfast.platform.endpoints(postgresql_patroni_port) }}"
 
-# Who may stop when: Patroni is asked, and the cluster's lock lies in etcd beside Patroni's own keys.
+# The guard queries Patroni to decide when a member may stop. The cluster lock is in etcd, next to Patroni's keys.
 __postgresql_certificate:
   ca: "{{ __postgresql_pki }}/ca.crt"
   certificate: "{{ __postgresql_pki }}/postgresql.crt"
@@ -56,7 +56,7 @@ __postgresql_guard:
     {{ __postgresql_certificate | combine({'endpoints': postgresql_etcd_endpoints | holdfast.platform.listed, 'user': postgresql_etcd_user,
     'password': postgresql_etcd_password, 'prefix': postgresql_etcd_prefix ~ 'guard/' ~ postgresql_cluster_name ~ '/'}) }}
 
-# Patroni's dynamic configuration, all of it: it is written at bootstrap and reconciled on every run.
+# Patroni's complete dynamic configuration, written at bootstrap and reconciled on every run.
 __postgresql_dynamic:
   ttl: "{{ postgresql_ttl }}"
   loop_wait: "{{ postgresql_loop_wait }}"
@@ -73,7 +73,7 @@ __postgresql_dynamic:
     parameters: >-
       {{ __postgresql_parameters | combine(postgresql_parameters | holdfast.platform.unreserved('postgresql_parameters', __postgresql_reserved),
                                            __postgresql_audit) }}
-    # A member that was away for longer than the leader keeps WAL gets it from the stores.
+    # A member that needs WAL that the leader has already removed fetches it from the backup stores.
     recovery_conf: >-
       {{ postgresql_backup_stores | ternary({'restore_command': '/usr/local/lib/holdfast/pgbackrest_postgresql.py fetch %f "%p"'}, {}) }}
 
@@ -89,7 +89,7 @@ __postgresql_parameters:
   max_replication_slots: 10
   max_slot_wal_keep_size: 4GB
   hot_standby_feedback: "on"
-  # A standby that is promoted while it waits to ask for WAL again waits to the end first; 5 s are the default.
+  # Promotion of a standby is delayed until this interval has elapsed. The default is 5 s.
   wal_retrieve_retry_interval: 500ms
   log_checkpoints: "on"
   log_lock_waits: "on"
@@ -98,8 +98,8 @@ __postgresql_parameters:
   log_temp_files: 10MB
   log_line_prefix: "%m [%p] %q%u@%d %a %h "
   idle_in_transaction_session_timeout: 10min
-  # On from the first day, since a change of it is a restart.
-  # pgBackRest insists on its name in the command.
+  # Always on, because changing archive_mode requires a restart.
+  # pgBackRest requires its name to appear in archive_command.
   archive_mode: "on"
   archive_command: "{{ postgresql_backup_stores | ternary('/usr/local/lib/holdfast/pgbackrest_postgresql.py archive %p', '/bin/true') }}"
   archive_timeout: 60
@@ -107,13 +107,13 @@ __postgresql_parameters:
   tcp_keepalives_interval: 10
   tcp_keepalives_count: 6
 
-# pgAudit, beside the libraries of the site's own parameters.
+# pgAudit, added to any libraries in the site's own parameters.
 __postgresql_audit: >-
   {{ {'shared_preload_libraries': (postgresql_parameters.shared_preload_libraries | default([]) | holdfast.platform.listed + ['pgaudit']) | unique | join(','),
       'pgaudit.log': postgresql_parameters['pgaudit.log'] | default(postgresql_audit | holdfast.platform.listed | join(','))}
      if postgresql_audit | holdfast.platform.listed else {} }}
 
-# What is in each member's own file, where it wins over all the others.
+# Parameters in each member's local configuration file, which take precedence over all others.
 __postgresql_member_parameters:
   unix_socket_directories: /var/run/postgresql
   ssl: "on"
@@ -121,7 +121,7 @@ __postgresql_member_parameters:
   ssl_key_file: "{{ __postgresql_pki }}/postgresql.key"
   ssl_ca_file: "{{ __postgresql_pki }}/ca.crt"
 
-# What a site can't have otherwise: the above, and with backup stores the ways of WAL.
+# Parameters that a site cannot override: those above and, with backup stores, the WAL archiving and restore settings.
 __postgresql_reserved: >-
   {{ __postgresql_member_parameters
   | combine({'archive_mode': 'on', 'archive_command': __postgresql_parameters.archive_command, 'archive_library': '', 'restore_command': ''}
@@ -133,14 +133,14 @@ __postgresql_hba_base:
   - {database: replication, user: [replicator, replicator_b], sources: "{{ lookup('holdfast.platform.sources', 'postgresql', 'server') }}"}
   - {sources: "{{ lookup('holdfast.platform.sources', 'postgresql', 'server') }}"}
 
-# Roles of the house itself, beside those of the site. Patroni makes the last two, with what they may do, in a new cluster.
+# Holdfast's internal roles, in addition to the site's. Patroni creates the last two, with their privileges, at bootstrap.
 __postgresql_roles:
   pgbouncer: {secret: postgresql/pgbouncer, own: true}
   replicator: {secret: postgresql/replication, own: true, replication: true}
   rewind: {secret: postgresql/rewind}
 __postgresql_exporter_role: {prometheus: {login: true, member_of: [pg_monitor]}}
 
-# What members log in with, and where: each of them tries it in a rotation.
+# The members' credentials and where they are used. Every member tests them during a rotation.
 __postgresql_logins:
   - {secret: postgresql/superuser, user: postgres, login: "{{ __postgresql_server_login }}"}
   - {secret: postgresql/replication, user: replicator, own: true, login: "{{ __postgresql_server_login | combine({'database': 'replication'}) }}"}
@@ -159,24 +159,24 @@ __postgresql_server_login:
   ca: "{{ __postgresql_pki }}/ca.crt"
   database: postgres
 
-# The secrets whose rotation is at the phase that is carried out, and those of them that members have among themselves.
+# The secrets whose rotation is in the current phase, and the subset that the members use internally.
 __postgresql_rotating: "{{ lookup('holdfast.platform.rotating', 'postgresql', postgresql_rotation_phase) }}"
 __postgresql_rotating_own: "{{ __postgresql_rotating | intersect(__postgresql_logins | map(attribute='secret')) }}"
 __postgresql_rotating_copies: "{{ __postgresql_rotating | intersect(['postgresql/backup']) }}"
 
-# Whether files change in this phase: certificates and trusted roots, those of the site's CA or all that are old, or keys for the backup stores.
+# Whether this phase changes files: certificates and trusted roots (for a CA rotation or certificate renewal), or backup store keys.
 __postgresql_follows: >-
   {{ (postgresql_rotation_phase in ['added', 'switched', 'retired']
        and (lookup('holdfast.platform.rotating', 'pki', postgresql_rotation_phase)
             + lookup('holdfast.platform.backup_rotation', postgresql_rotation_phase, 'postgresql').secrets) | length > 0)
   or (postgresql_rotation_phase == 'added' and postgresql_rotation_due | bool) }}
 
-# All roles with their passwords of today; an application whose secret alternates has two.
+# All roles with their current passwords. An application with an alternating secret has two.
 __postgresql_accounts: >-
   {{ lookup('holdfast.platform.postgresql_roles',
             postgresql_roles | combine(__postgresql_roles, __postgresql_exporter_role if __postgresql_exported else {})) }}
 
-# Files of the backups: secrets for postgres alone, and a configuration for each store by itself.
+# Backup files: secrets readable only by postgres, and a separate configuration for each backup store.
 __postgresql_backup_files: >-
   {{ __postgresql_backup_settings
   | combine(dict(postgresql_backup_stores | map(attribute='name') | map('regex_replace', '^', '/etc/pgbackrest/stores/') | map('regex_replace', '$', '.conf')
@@ -191,15 +191,15 @@ __postgresql_backup_settings:
   /etc/systemd/system/holdfast-postgresql-backup.timer: "{{ __postgresql_backup_file | combine(__postgresql_backup_unit) }}"
 __postgresql_backup_unit: {owner: root, group: root, mode: "0644", unit: holdfast-postgresql-backup.timer, effect: restart}
 
-# Files of the cluster itself.
+# Cluster configuration files.
 __postgresql_files:
   /etc/patroni/config.yml: {owner: postgres, group: postgres, mode: "0600", unit: patroni.service, effect: reload}
   /etc/pgbouncer/*: {owner: postgres, group: postgres, mode: "0600", unit: pgbouncer.service, effect: reload}
   /etc/haproxy/haproxy.cfg: {unit: haproxy.service, effect: reload}
-  # Count from the next start on, and are worth none: one of Patroni is one of PostgreSQL.
+  # These take effect at the next start and do not justify a restart: restarting Patroni also restarts PostgreSQL.
   /etc/systemd/system/*.service.d/*: {unit: null, effect: none}
   /usr/local/lib/holdfast/*: {mode: "0755", unit: null, effect: none}
-  # What the exporters are.
+  # Exporter configuration.
   /etc/default/prometheus-postgres-exporter: {unit: prometheus-postgres-exporter.service, effect: restart, when: "{{ __postgresql_exported }}"}
   /etc/default/prometheus-pgbouncer-exporter: {unit: prometheus-pgbouncer-exporter.service, effect: restart, when: "{{ __postgresql_exported }}"}
   /etc/systemd/system/prometheus-postgres-exporter.service.d/10-holdfast.conf:
@@ -207,7 +207,7 @@ __postgresql_files:
   /etc/systemd/system/prometheus-pgbouncer-exporter.service.d/10-holdfast.conf:
     {unit: prometheus-pgbouncer-exporter.service, effect: restart, when: "{{ __postgresql_exported }}"}
 
-# A drill: PostgreSQL and pgBackRest alone, the access to the stores, a directory of its own.
+# A drill needs only PostgreSQL, pgBackRest, access to the backup stores, and its own data directory.
 __postgresql_drill_data: "/var/lib/postgresql/{{ postgresql_version }}/drill"
 __postgresql_drill_none: "{{ dict((__postgresql_files | combine(__postgresql_backup_settings)).keys() | product([{'when': false}])) }}"
 __postgresql_drill_files:
@@ -215,10 +215,10 @@ __postgresql_drill_files:
   /etc/pgbackrest/id_ed25519: "{{ __postgresql_backup_file }}"
   /etc/pgbackrest/known_hosts: "{{ __postgresql_backup_file }}"
 
-# The host of the drill is none of the group whose variables say what a cluster holds: those of a member, any of them.
+# The drill host is not in the group whose variables define the cluster's contents, so use the variables of any member.
 __postgresql_drill_of: "{{ hostvars[postgresql_members | map(attribute='name') | select('in', hostvars) | first] }}"
 
-# Its roles of today, and those of them that have to get in with a password.
+# The cluster's current roles, and those that must be able to log in with a password.
 __postgresql_drill_accounts: >-
   {{ lookup('holdfast.platform.postgresql_roles', __postgresql_drill_of.postgresql_roles | default({}) | combine(__postgresql_roles)) }}
 __postgresql_drill_secret: >-

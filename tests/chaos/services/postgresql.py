@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""PostgreSQL with Patroni and etcd: its client, its leader, what in sync means, and the faults that only it has."""
+"""Chaos support for PostgreSQL with Patroni and etcd: its client, leader lookup, sync check and specific faults."""
 
 from __future__ import annotations
 
@@ -27,7 +27,7 @@ PKI = "/etc/holdfast/pki/etcd"
 
 
 class PostgreSQL(Service):
-    """One cluster, a member in each zone, an etcd member beside each."""
+    """A cluster with one member in each zone, each next to an etcd member."""
 
     name = "postgresql"
     client = Path(__file__).with_name("postgresql_client.py")
@@ -51,7 +51,7 @@ class PostgreSQL(Service):
     def prepare(self, host: str, run: str) -> Mapping[str, Any]:
         install = "apt-get -qy install python3-psycopg2 >/dev/null"
         self.lab.run(host, f"python3 -c 'import psycopg2' 2>/dev/null || {install}", timeout=300)
-        # Without a key: a number that is written twice shows.
+        # No primary key, so that duplicate writes are visible.
         self.sql(
             self.leader(),
             "SET ROLE app; CREATE TABLE IF NOT EXISTS app.chaos_ledger (run text NOT NULL, number bigint NOT NULL)",
@@ -71,91 +71,91 @@ class PostgreSQL(Service):
         return {"run": run, "connection": connection}
 
     def sql(self, host: str, statement: str) -> str:
-        """What a member answers to its superuser."""
+        """Run a statement on a member as the superuser, and return its output."""
         return self.lab.run(host, "runuser -u postgres -- psql -XAtq -v ON_ERROR_STOP=1 -d app", statement).strip()
 
     def view(self, host: str) -> dict[str, dict[str, Any]]:
-        """The members by name as Patroni of one member sees them; empty: no answer. `patronictl` costs seconds."""
+        """Return one Patroni's view of the members by name, or {} if it does not respond. Faster than `patronictl`."""
         request = "printf 'GET /cluster HTTP/1.0\\r\\n\\r\\n'"
         tls = f"-quiet -verify_quiet -verify_return_error -CAfile {CA} -connect $(hostname):8008"
-        answer = self.lab.run(host, f"{request} | timeout 8 openssl s_client {tls} 2>/dev/null", check=False)
-        body = answer.partition("\n\n")[2]
+        response = self.lab.run(host, f"{request} | timeout 8 openssl s_client {tls} 2>/dev/null", check=False)
+        body = response.partition("\n\n")[2]
         members = json.loads(body).get("members", []) if body.startswith("{") else []
         return {member["name"]: member for member in members}
 
     def cluster(self) -> dict[str, dict[str, Any]]:
-        """What the first member that answers sees."""
+        """Return the view of the first member that responds."""
         for host in self.members:
             if members := self.view(host):
                 return members
-        raise LabError("no member of Patroni answers")
+        raise LabError("no Patroni member responds")
 
     def leader(self) -> str:
         for name, member in self.cluster().items():
             if member["role"] == "leader" and member["state"] == "running":
                 return name
-        raise LabError("nobody leads PostgreSQL")
+        raise LabError("PostgreSQL has no leader")
 
     def etcd(self) -> tuple[str, list[str]]:
-        """The host of etcd's leader (empty when there is none), and the members that answer."""
+        """Return the etcd leader's host (empty if there is none) and the members that respond."""
         urls = ",".join(f"https://{host}:2379" for host in self.etcd_members)
         tls = f"--cacert={PKI}/ca.crt --cert={PKI}/etcd.crt --key={PKI}/etcd.key"
         command = f"etcdctl --dial-timeout=2s --command-timeout=3s {tls} --endpoints={urls} endpoint status -w json"
         for host in self.etcd_members:
-            shown = self.lab.run(host, f"{command} 2>/dev/null", check=False)
-            if shown.startswith("["):
-                answers = {
+            output = self.lab.run(host, f"{command} 2>/dev/null", check=False)
+            if output.startswith("["):
+                statuses = {
                     item["Endpoint"].removeprefix("https://").split(":")[0]: item["Status"]
-                    for item in json.loads(shown)
+                    for item in json.loads(output)
                 }
-                leading = [name for name, s in answers.items() if s.get("leader") == s["header"]["member_id"]]
-                return (leading[0] if len(leading) == 1 else ""), sorted(answers)
+                leaders = [name for name, s in statuses.items() if s.get("leader") == s["header"]["member_id"]]
+                return (leaders[0] if len(leaders) == 1 else ""), sorted(statuses)
         return "", []
 
     def trouble(self) -> str:
-        # Who was cut off sees for a while what it saw before; so all have to agree.
+        # A partitioned member keeps a stale view for a while, so all members must agree.
         for host in self.members:
             seen = self.view(host)
-            if problem := judge_members(seen, self.members) if seen else "no answer":
-                return f"Patroni of {host}: {problem}"
-        leader, answering = self.etcd()
-        if missing := sorted(set(self.etcd_members) - set(answering)):
-            return f"etcd does not answer on {', '.join(missing)}"
+            if problem := judge_members(seen, self.members) if seen else "no response":
+                return f"Patroni on {host}: {problem}"
+        leader, responding = self.etcd()
+        if missing := sorted(set(self.etcd_members) - set(responding)):
+            return f"etcd does not respond on {', '.join(missing)}"
         return "" if leader else "etcd has no leader"
 
     def present(self, run: str) -> Mapping[str, Sequence[int]]:
-        newest = self.sql(self.leader(), "SELECT pg_current_wal_flush_lsn()")
-        caught_up = f"SELECT NOT pg_is_in_recovery() OR pg_last_wal_replay_lsn() >= '{newest}'"
-        found = {}
+        flush_lsn = self.sql(self.leader(), "SELECT pg_current_wal_flush_lsn()")
+        caught_up = f"SELECT NOT pg_is_in_recovery() OR pg_last_wal_replay_lsn() >= '{flush_lsn}'"
+        stored = {}
         for host in self.members:
-            end = time.monotonic() + 30
-            while self.sql(host, caught_up) != "t" and time.monotonic() < end:
+            deadline = time.monotonic() + 30
+            while self.sql(host, caught_up) != "t" and time.monotonic() < deadline:
                 time.sleep(0.5)
             numbers = self.sql(host, f"SELECT number FROM app.chaos_ledger WHERE run = '{run}'")
-            found[host] = [int(number) for number in numbers.split()]
-        return found
+            stored[host] = [int(number) for number in numbers.split()]
+        return stored
 
     def figures(self) -> Mapping[str, Any]:
         return {"leader": self.leader(), "etcd_leader": self.etcd()[0]}
 
 
 def judge_members(cluster: Mapping[str, Mapping[str, Any]], members: Sequence[str]) -> str:
-    """Why the cluster, as Patroni's `/cluster` shows it, is not in sync; empty when it is."""
+    """Return why the cluster in Patroni's `/cluster` response is not in sync, or an empty string if it is."""
     roles = {name: member["role"] for name, member in cluster.items()}
     if missing := sorted(set(members) - set(cluster)):
         return f"{', '.join(missing)} did not join"
     if list(roles.values()).count("leader") != 1:
-        return f"not one leader: {roles}"
+        return f"expected exactly one leader: {roles}"
     if len({member.get("timeline") for member in cluster.values()}) > 1:
         return "members are on different timelines"
     for name, member in cluster.items():
         state, lag = member["state"], member.get("lag", 0)
         if roles[name] == "leader" and state != "running":
-            return f"{name} leads and is {state}"
+            return f"{name} is the leader but is {state}"
         if roles[name] != "leader" and (state != "streaming" or lag == "unknown" or int(lag) > 1024 * 1024):
             return f"{name} is {state}, {lag} bytes behind"
         if roles[name] not in ("leader", "quorum_standby", "sync_standby"):
-            return f"{name} is no synchronous standby yet"
+            return f"{name} is not a synchronous standby yet"
     return ""
 
 
@@ -164,18 +164,18 @@ STOP = "systemctl mask --runtime -q patroni; systemctl kill -s KILL patroni; kil
 
 
 class _PostgreSQLFault(Fault):
-    """A fault that knows PostgreSQL."""
+    """Base class for PostgreSQL-specific faults."""
 
     service: PostgreSQL
 
     def want_backup(self) -> None:
-        """Restores and upgrades are refused without one. Raises Skipped."""
+        """Raise Skipped unless a backup exists, because restores and upgrades require one."""
         backups = self.lab.run(self.victims[0], "runuser -u postgres -- pgbackrest info --output=json", check=False)
         if not any(stanza.get("backup") for stanza in json.loads(backups or "[]")):
-            raise Skipped("PostgreSQL of this lab has no backup: make backup SERVICE=postgresql")
+            raise Skipped("this lab has no PostgreSQL backup; run: make backup SERVICE=postgresql")
 
     def stop(self, host: str) -> None:
-        """Kill a member, Patroni and PostgreSQL, so that it stays down; its etcd lives."""
+        """Kill a member's Patroni and PostgreSQL and keep them down. Its etcd keeps running."""
         self.lab.run(host, STOP.format(data=DATA), check=False)
 
     def start(self, host: str) -> None:
@@ -201,12 +201,12 @@ class Switchover(_PostgreSQLFault):
     def inject(self) -> None:
         leader, candidate = self.victims[0], self.others()[0]
         command = f"patronictl -c /etc/patroni/config.yml switchover --leader {leader} --candidate {candidate} --force"
-        said = self.lab.run(leader, command, timeout=180)
-        if "Successfully switched over" not in said:
-            raise LabError(f"no switchover to {candidate}: {said}")
+        output = self.lab.run(leader, command, timeout=180)
+        if "Successfully switched over" not in output:
+            raise LabError(f"switchover to {candidate} failed: {output}")
 
     def heal(self) -> None:
-        """Nothing: the former leader has to follow by itself."""
+        """Do nothing: the former leader must rejoin as a replica by itself."""
 
 
 class EtcdLeader(_PostgreSQLFault):
@@ -225,9 +225,9 @@ class EtcdLeader(_PostgreSQLFault):
 
 
 class EtcdCut(_PostgreSQLFault):
-    """With failsafe_mode the leader may go on as long as every other member confirms that it follows."""
+    """With failsafe_mode, the leader keeps running as long as every other member confirms that it is the leader."""
 
-    what = "the leader's host is cut off from etcd alone; replicas and clients reach it"
+    what = "the leader's host is partitioned from etcd only; replicas and clients still reach it"
     limits = Limits(gap=10.0)
     hold = 45.0
     hold_most = 75.0
@@ -250,8 +250,11 @@ class EtcdCut(_PostgreSQLFault):
 
 
 class ReplicaThenLeader(_PostgreSQLFault):
-    """Until Patroni has taken the dead replica off the list, the other one can't be known to have every commit: then
-    nobody may take over before the first one is back. So the gap is measured and not judged."""
+    """A replica failure followed by the loss of the leader's zone.
+
+    Until Patroni removes the dead replica from the synchronous set, the other replica is not known to have every
+    commit, so no failover is allowed before the first one returns. The write gap is therefore measured but not limited.
+    """
 
     what = "a replica dies, and moments later the leader's zone"
     limits = Limits(gap=None)
@@ -276,9 +279,9 @@ class ReplicaThenLeader(_PostgreSQLFault):
 
 
 class LoneLeader(_PostgreSQLFault):
-    """What a leader acknowledges alone is on its disk only: its replicas must not take over without it."""
+    """Commits that the leader acknowledges alone exist only on its disk, so no replica may be promoted without it."""
 
-    what = "both replicas die, the leader goes on alone and dies; the replicas come back first"
+    what = "both replicas die, the leader continues alone and then dies; the replicas return first"
     limits = Limits(gap=None)
     hold = 45.0
     hold_most = 45.0
@@ -303,8 +306,10 @@ class LoneLeader(_PostgreSQLFault):
 
 
 class ReplicaDisk(_PostgreSQLFault):
-    """The replica's WAL moves to a small file system of its own for the time of the round: nothing else is filled.
-    Small, and larger than what it keeps (wal_keep_size) with what a round writes."""
+    """The replica's WAL moves to a small dedicated file system for the round, so that nothing else fills up.
+
+    The file system is still larger than the retained WAL (wal_keep_size) plus what a round writes.
+    """
 
     what = "a replica's disk is full"
     limits = Limits(gap=10.0)
@@ -329,9 +334,9 @@ class ReplicaDisk(_PostgreSQLFault):
     def inject(self) -> None:
         wal = f"{DATA}/pg_wal"
         self.lab.run(self.victims[0], f"dd if=/dev/zero of={wal}/filler bs=1M 2>/dev/null; test -s {wal}/filler")
-        # What it has in reserve is used up, segment by segment.
-        leader, end = self.service.leader(), time.monotonic() + 120
-        while time.monotonic() < end and self.service.cluster()[self.victims[0]]["state"] == "streaming":
+        # Use up the replica's preallocated segments one by one.
+        leader, deadline = self.service.leader(), time.monotonic() + 120
+        while time.monotonic() < deadline and self.service.cluster()[self.victims[0]]["state"] == "streaming":
             self.service.sql(leader, "SELECT pg_switch_wal()")
             time.sleep(0.3)
 
@@ -347,12 +352,12 @@ class ReplicaDisk(_PostgreSQLFault):
 
 
 class Clock(_PostgreSQLFault):
-    """Hosts of the lab share the machine's clock, so libfaketime moves that of Patroni and PostgreSQL of one host."""
+    """Lab hosts share the machine's clock, so libfaketime shifts the time for Patroni and PostgreSQL on one host."""
 
     what = "the clock of the leader's Patroni and PostgreSQL jumps by 60 s, and back"
     limits = Limits(gap=10.0)
     hold = 30.0
-    afterwards = 30.0  # Patroni counts by the wall clock when it last renewed its lease
+    afterwards = 30.0  # Patroni records its last lease renewal in wall-clock time
     place = "/run/holdfast-chaos-clock"
     drop_in = "/run/systemd/system/patroni.service.d/90-chaos.conf"
 
@@ -361,13 +366,13 @@ class Clock(_PostgreSQLFault):
         self.victims = [leader]
         self.victims = [self.others()[0]]
         host = self.victims[0]
-        found = "find /usr/lib -name libfaketimeMT.so.1"
+        find_library = "find /usr/lib -name libfaketimeMT.so.1"
         self.lab.run(
-            host, f'[ -n "$({found})" ] || apt-get -qy install libfaketime >/dev/null', check=False, timeout=300
+            host, f'[ -n "$({find_library})" ] || apt-get -qy install libfaketime >/dev/null', check=False, timeout=300
         )
-        library = self.lab.run(host, found).strip()
+        library = self.lab.run(host, find_library).strip()
         if not library:
-            raise Skipped("Debian's package libfaketime can't be installed")
+            raise Skipped("cannot install the Debian package libfaketime")
         lines = (
             "[Service]", f"Environment=LD_PRELOAD={library} FAKETIME_TIMESTAMP_FILE={self.place}",
             "Environment=FAKETIME_NO_CACHE=1 FAKETIME_DONT_FAKE_MONOTONIC=1 FAKETIME_DONT_RESET=1", "",
@@ -392,7 +397,7 @@ class Clock(_PostgreSQLFault):
             abs(float(self.service.sql(self.victims[0], "SELECT extract(epoch FROM clock_timestamp())")) - time.time())
             < 50
         ):
-            raise LabError("the clock of PostgreSQL did not move")
+            raise LabError("PostgreSQL's clock did not shift")
 
     def heal(self) -> None:
         self.shift("+0")
@@ -403,21 +408,21 @@ class Clock(_PostgreSQLFault):
 
 
 class ControllerKilledSwitchover(faults.ControllerKilled, _PostgreSQLFault):
-    """A parameter that needs a restart: the run restarts the replicas, hands over, and restarts the former leader."""
+    """Change a parameter that needs a restart: the run restarts the replicas, switches over, then the old leader."""
 
-    what = "the controller dies while its run hands the leader's part over"
+    what = "the controller dies during a switchover"
     playbook = "playbooks/site.yml"
 
     def aim(self) -> None:
         super().aim()
         if not (ROOT / "plugins/module_utils/_cluster/guard.py").is_file():
-            raise Skipped("no run hands over: there is no guard")
+            raise Skipped("runs perform no switchover because there is no guard")
         workers = int(self.service.sql(self.victims[0], "SHOW max_worker_processes")) + 1
         parameters = json.dumps({"postgresql_parameters": {"max_worker_processes": workers}})
         self.options = ["--tags", "postgresql", "--extra-vars", parameters]
 
     def clean(self) -> None:
-        """The parameter as it is declared."""
+        """Reset the parameter to its declared value."""
         if self.done:
             self.options = ["--tags", "postgresql"]
             self.again()
@@ -430,7 +435,7 @@ class ControllerKilledSwitchover(faults.ControllerKilled, _PostgreSQLFault):
 
 
 class ControllerKilledRestore(faults.ControllerKilled, _PostgreSQLFault):
-    """To a time while the load was on: what was written later is given up, what came before must be there."""
+    """Restore to a time under load. Later writes are discarded, and all earlier ones must be present."""
 
     what = "the controller dies in the middle of a restore"
     playbook = "playbooks/restore.yml"
@@ -441,10 +446,10 @@ class ControllerKilledRestore(faults.ControllerKilled, _PostgreSQLFault):
         self.want_backup()
 
     def inject(self) -> None:
-        moment = time.time()
-        target = datetime.fromtimestamp(moment, UTC).isoformat(sep=" ")
+        now = time.time()
+        target = datetime.fromtimestamp(now, UTC).isoformat(sep=" ")
         self.options = ["--tags", "postgresql", "--extra-vars", json.dumps({"postgresql_restore_time": target})]
-        self.given_up = (moment - 1.0, math.inf)
+        self.given_up = (now - 1.0, math.inf)
         super().inject()
 
     def ripe(self) -> bool:
@@ -460,7 +465,7 @@ class ControllerKilledRestore(faults.ControllerKilled, _PostgreSQLFault):
             self.given_up = (self.given_up[0], time.time())
 
 
-# A package of a newer version, in a package source of the host's own.
+# Builds a package with a newer version in a local APT repository on the host.
 NEWER = """set -e
 rm -rf {place}; mkdir -p {place}; cd {place}
 version=$(dpkg-query -W -f '${{Version}}' patroni)
@@ -474,7 +479,7 @@ size=$(stat -c %s new.deb) sum=$(sha256sum < new.deb | cut -d' ' -f1)
 rm -r tree
 echo 'deb [trusted=yes] file:{place} ./' > {source}
 """
-# dpkg tells by the file's time when it unpacked a package; the old one is what runs, in all that counts.
+# dpkg's file timestamp shows when a package was unpacked. Reset it: the running code is effectively the old package.
 OLDER = """test -e {source} || exit 0
 rm {source}
 printf '#!/bin/sh\\nexit 101\\n' > /usr/sbin/policy-rc.d; chmod 755 /usr/sbin/policy-rc.d
@@ -488,8 +493,10 @@ exit $status
 
 
 class ControllerKilledUpgrade(faults.ControllerKilled, _PostgreSQLFault):
-    """Patroni gets a newer version: the same program, repacked. The seed decides whether the controller dies while a
-    replica is upgraded, or later, when the leader hands over."""
+    """Upgrade Patroni to the same code, repackaged with a newer version.
+
+    The seed decides whether the controller dies while a replica is upgraded, or later, during the switchover.
+    """
 
     what = "the controller dies in the middle of an upgrade"
     playbook = "playbooks/upgrade.yml"
@@ -505,7 +512,7 @@ class ControllerKilledUpgrade(faults.ControllerKilled, _PostgreSQLFault):
             try:
                 self.lab.run(host, NEWER.format(place=self.place, source=self.source), timeout=180)
             except LabError as error:
-                raise Skipped(f"Debian's package patroni can't be had: {error}") from error
+                raise Skipped(f"cannot download the Debian package patroni: {error}") from error
 
     def ripe(self) -> bool:
         members = self.service.cluster()

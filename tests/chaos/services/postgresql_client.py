@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Writes numbers into PostgreSQL as an application does. Runs on a host of the lab, beside writer.py."""
+"""Write numbers to PostgreSQL as an application would. Runs on a lab host, next to writer.py."""
 
 from __future__ import annotations
 
@@ -15,16 +15,16 @@ from typing import Any
 
 import psycopg2
 
-# Connection lost, operator intervention (it may come while a commit waits for a standby), system and internal errors,
-# completion unknown: after these nobody knows. PostgreSQL 17, appendix A.
+# SQLSTATEs that leave the outcome of a commit unknown: connection lost, operator intervention (possible while a commit
+# waits for a standby), system and internal errors, and statement completion unknown. PostgreSQL 17, appendix A.
 UNSURE = ("08", "57", "58", "XX", "40003")
 
 
 class Client:
-    """One connection. settings: `run`, and the connection's parameters.
+    """One connection. settings: `run` and the connection parameters.
 
-    With `credentials`, a JSON file has user and password, read for each connection; with `lifetime`, the least and the
-    most seconds, it connects anew after some time between them, as the connections of a pool do.
+    `credentials` names a JSON file with the user and password, which is read for each connection. With `lifetime`
+    (minimum and maximum seconds), the client reconnects after a random time in that range, as pooled connections do.
     """
 
     def __init__(self, settings: dict[str, Any]) -> None:
@@ -33,8 +33,8 @@ class Client:
         self._connect()
 
     def _connect(self) -> None:
-        given, file = self.settings["connection"], self.settings.get("credentials")
-        self.connection = psycopg2.connect(**given, **(json.loads(Path(file).read_text()) if file else {}))
+        parameters, file = self.settings["connection"], self.settings.get("credentials")
+        self.connection = psycopg2.connect(**parameters, **(json.loads(Path(file).read_text()) if file else {}))
         self.connection.autocommit = True
         lifetime = self.settings.get("lifetime")
         self.until = time.monotonic() + random.uniform(*lifetime) if lifetime else math.inf  # noqa: S311

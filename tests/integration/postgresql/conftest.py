@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A throw-away Patroni cluster of three on one host of the lab, and ways to reconcile and to look at it."""
+"""A disposable three-member Patroni cluster on one lab host, with helpers to reconcile and inspect it."""
 
 from __future__ import annotations
 
@@ -33,10 +33,10 @@ class Cluster:
     lab: RunningLab
 
     def shell(self, command: str, *, check: bool = True) -> str:
-        """Run a command as root on the host; return what it printed."""
-        done = self.lab.ssh(HOST, f"sudo sh -c {shlex.quote(command)}", check=False)
-        assert not check or done.returncode == 0, f"{command}: {done.stdout}{done.stderr}"
-        return done.stdout.strip()
+        """Run a command as root on the host, and return its output."""
+        result = self.lab.ssh(HOST, f"sudo sh -c {shlex.quote(command)}", check=False)
+        assert not check or result.returncode == 0, f"{command}: {result.stdout}{result.stderr}"
+        return result.stdout.strip()
 
     def script(self, arguments: str) -> str:
         return self.shell(f"sh {HOME}.sh {arguments}")
@@ -44,9 +44,9 @@ class Cluster:
     def reconcile(self, *options: str, fails: bool = False, **variables: Any) -> dict[str, Any]:
         """Run reconcile.yml; return the module's result."""
         extra = {"test_host": HOST, **{f"test_{name}": value for name, value in variables.items()}}
-        done = self.start(*options, extra=extra)
-        output, errors = done.communicate(timeout=120)
-        return self.result(done.returncode, output, errors, fails=fails)
+        process = self.start(*options, extra=extra)
+        output, errors = process.communicate(timeout=120)
+        return self.result(process.returncode, output, errors, fails=fails)
 
     def start(self, *options: str, extra: dict[str, Any]) -> subprocess.Popen[str]:
         return subprocess.Popen(
@@ -68,7 +68,7 @@ class Cluster:
         return dict(results[0])
 
     def unchanged(self, **variables: Any) -> None:
-        """Assert that neither a run nor check mode finds anything to do."""
+        """Assert that neither a real run nor check mode reports a change."""
         assert not self.reconcile(**variables)["changed"]
         assert not self.reconcile("--check", **variables)["changed"]
 
@@ -79,14 +79,14 @@ class Cluster:
         user: str = "postgres",
         password: str = "super-secret",  # noqa: S107
     ) -> str:
-        """Run SQL on the leader; return the rows, or what the server says against it."""
-        where = (
+        """Run SQL on the leader, and return the rows or the server's error."""
+        conninfo = (
             f"host=127.0.0.1,127.0.0.2,127.0.0.3 port=15432 dbname={database} user={user} sslmode=verify-full "
             f"sslrootcert={HOME}/tls/ca.crt target_session_attrs=read-write"
         )
         password = shlex.quote(password)
         return self.shell(
-            f"PGPASSWORD={password} psql -XAtq {shlex.quote(where)} -c {shlex.quote(statement)} 2>&1 || true"
+            f"PGPASSWORD={password} psql -XAtq {shlex.quote(conninfo)} -c {shlex.quote(statement)} 2>&1 || true"
         )
 
     def request(self, path: str, address: str = "127.0.0.1") -> Any:
@@ -98,7 +98,7 @@ class Cluster:
         return json.loads(self.shell(f"python3 -c {shlex.quote(text)}"))
 
     def leader(self) -> str:
-        """Wait until one member leads and two stream; return the leader's name."""
+        """Wait until one member is the leader and two are streaming, and return the leader's name."""
         deadline = time.monotonic() + 90
         while True:
             try:
@@ -113,7 +113,7 @@ class Cluster:
             time.sleep(1)
 
     def log(self) -> str:
-        """Everything that the servers have logged; statements too, since log_statement is `all`."""
+        """Return the logs of all servers, which include statements because log_statement is `all`."""
         return self.shell(f"cat {HOME}/m?.log")
 
 

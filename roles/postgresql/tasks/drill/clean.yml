@@ -1,9 +1,9 @@
 ---
-- name: Remove the copy
+- name: Remove the restored instance
   holdfast.platform.postgresql_drill:
     state: absent
 
-# With its earlier generations, which hold the passphrase of all copies.
+# Including its earlier generations, which contain the passphrase for all backups.
 - name: Remove the configuration
   holdfast.platform.bundle:
     name: postgresql-drill

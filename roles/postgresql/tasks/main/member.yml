@@ -1,5 +1,5 @@
 ---
-- name: Run the member
+- name: Start or restart the member
   holdfast.platform.member:
     service: postgresql
     units: "{{ __postgresql_units }}"

@@ -1,16 +1,16 @@
 ---
-# The rule that makes a lease safe (patroni.readthedocs.io, Dynamic configuration settings); Patroni would silently change them.
-# It also leaves Patroni 2 s or more to stop PostgreSQL before a watchdog resets the host (safety_margin in its configuration).
-- name: Check the timing
+# The constraint that makes the lease safe (patroni.readthedocs.io, Dynamic configuration settings). Patroni would silently adjust the values.
+# It also gives Patroni at least 2 s to stop PostgreSQL before a watchdog resets the host (safety_margin in its configuration).
+- name: Validate the Patroni timeouts
   ansible.builtin.assert:
     that:
-      - __postgresql_dynamic.postgresql.parameters is mapping  # fails with the names of those that can't be otherwise
+      - __postgresql_dynamic.postgresql.parameters is mapping  # fails and lists any overridden reserved parameters
       - postgresql_ttl >= 10 and postgresql_ttl >= postgresql_loop_wait + 2 * postgresql_retry_timeout
       - postgresql_loop_wait >= 1 and postgresql_retry_timeout >= 3
     fail_msg: >-
-      postgresql_ttl is {{ postgresql_ttl }}; it has to be at least 10 and at least postgresql_loop_wait + 2 * postgresql_retry_timeout
-      = {{ postgresql_loop_wait + 2 * postgresql_retry_timeout }}, with a postgresql_loop_wait of at least 1 and a postgresql_retry_timeout
-      of at least 3
+      postgresql_ttl is {{ postgresql_ttl }}; it must be at least 10 and at least postgresql_loop_wait + 2 * postgresql_retry_timeout
+      = {{ postgresql_loop_wait + 2 * postgresql_retry_timeout }}. postgresql_loop_wait must be at least 1, and postgresql_retry_timeout
+      at least 3
     quiet: true
 
 - name: Install the packages

@@ -1,6 +1,6 @@
 ---
-# Who holds the newest data starts first: the others would lead without it.
-- name: Undo what was done
+# The member with the latest data starts first. Otherwise another member would become the leader without that data.
+- name: Roll back the unfinished restore
   holdfast.platform.postgresql_restore:
     step: abandon
   throttle: 1

@@ -1,8 +1,8 @@
 ---
-- name: Say how to look, and how to go on
+- name: Show how to inspect the data and continue
   ansible.builtin.debug:
     msg: >-
-      {{ __postgresql_restore_plan.operation.host }} stands at the target, read-only, with nobody let in. Look there:
+      {{ __postgresql_restore_plan.operation.host }} has reached the recovery target and is read-only and closed to clients. Inspect it on that host:
       sudo -u postgres psql -h /run/holdfast-postgresql-restore -p {{ postgresql_server_port }}.
-      The same command without postgresql_restore_inspect makes it the leader; with postgresql_restore_abandon=true all is as before.
+      To promote it, rerun the command without postgresql_restore_inspect. To roll back, rerun with postgresql_restore_abandon=true.
   run_once: true

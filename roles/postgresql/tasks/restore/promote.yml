@@ -1,5 +1,5 @@
 ---
-# The leader last: a replica that runs when it stops would take over.
+# Stop the leader last, or Patroni would fail over to a running replica.
 - name: Stop the other members
   holdfast.platform.postgresql_restore:
     step: stop
@@ -23,27 +23,27 @@
   register: __postgresql_restore_promoted
   when: inventory_hostname == __postgresql_restore_plan.operation.host
 
-- name: Let the others follow
+- name: Rejoin the other members as replicas
   holdfast.platform.postgresql_restore:
     step: rejoin
     system: "{{ hostvars[__postgresql_restore_plan.operation.host].__postgresql_restore_promoted.system }}"
   when: inventory_hostname != __postgresql_restore_plan.operation.host
 
-# Configuration, passwords and grants of today, and whatever else is declared.
-- name: Converge
+# Apply the current configuration, passwords, grants and all other declared state.
+- name: Converge the restored cluster
   ansible.builtin.include_tasks: main.yml
 
-# Restores to a moment from now on begin here.
-- name: Make a full copy of the new timeline
+# Recovery to any later point in time starts from this backup.
+- name: Take a full backup of the new timeline
   holdfast.platform.postgresql_backup:
   when: postgresql_backup_stores | length > 0
 
-- name: End the restore
+- name: Finish the restore
   holdfast.platform.postgresql_restore:
     step: finish
   when: inventory_hostname == __postgresql_restore_plan.operation.host
 
-- name: Keep the figures
+- name: Record the results for the audit log
   ansible.builtin.set_fact:
     recorded_figures: "{{ __figures | combine(__done.seconds) }}"  # noqa: var-naming[no-role-prefix]
   vars:
@@ -58,7 +58,7 @@
     __done: "{{ hostvars[__postgresql_restore_plan.operation.host].__postgresql_restore_promoted.operation }}"
   run_once: true
 
-- name: Say what was restored
+- name: Show the restore results
   ansible.builtin.debug:
     var: recorded_figures
   run_once: true

@@ -1,5 +1,5 @@
 ---
-- name: Check everything, and decide
+- name: Validate and plan the restore
   holdfast.platform.postgresql_restore:
     step: plan
     set: "{{ postgresql_restore_set }}"
@@ -8,25 +8,25 @@
   register: __postgresql_restore_plan
   run_once: true
 
-- name: Say what is going to happen
+- name: Show the restore plan
   ansible.builtin.debug:
     msg: >-
       {{ __postgresql_restore_plan.operation.target.kind }} {{ __postgresql_restore_plan.operation.target.value }}
-      out of backup {{ __postgresql_restore_plan.operation.backup.label }} of repository {{ __postgresql_restore_plan.operation.backup.repo }},
+      from backup {{ __postgresql_restore_plan.operation.backup.label }} in repository {{ __postgresql_restore_plan.operation.backup.repo }},
       restored on {{ __postgresql_restore_plan.operation.host }} (phase {{ __postgresql_restore_plan.operation.phase }});
       leader {{ __postgresql_restore_plan.leader or 'nobody' }}
   run_once: true
 
-- name: Restore one member, and recover it to the target
+- name: Restore one member to the recovery target
   holdfast.platform.postgresql_restore:
     step: recover
     operation: "{{ __postgresql_restore_plan.operation }}"
   when: inventory_hostname == __postgresql_restore_plan.operation.host
 
-- name: Let it lead, and the others follow
+- name: Promote the restored member and rejoin the replicas
   ansible.builtin.include_tasks: restore/promote.yml
   when: not postgresql_restore_inspect | bool
 
-- name: Let a person look
+- name: Pause the restore for inspection
   ansible.builtin.include_tasks: restore/inspect.yml
   when: postgresql_restore_inspect | bool

@@ -1,5 +1,5 @@
 ---
-- name: Wait until no member uses the old users
+- name: Wait until no member is connected as an old user
   holdfast.platform.postgresql_sessions:
     roles: "{{ __postgresql_old_own }}"
     pooler_port: "{{ postgresql_pooled_port }}"
@@ -9,8 +9,8 @@
   vars:
     __postgresql_old_own: "{{ lookup('holdfast.platform.postgresql_roles', __postgresql_roles, drained=true) }}"
 
-# Patroni reads its file anew when a round of its loop ends.
-- name: Log in with the new values from here
+# Patroni reloads its configuration file at the end of an HA loop cycle.
+- name: Log in with the new credentials from this member
   holdfast.platform.credentials:
     state: accepted
     credentials: "{{ lookup('holdfast.platform.credentials', __postgresql_logins, phase='drained') }}"
@@ -19,8 +19,8 @@
   retries: 10
   delay: "{{ postgresql_loop_wait }}"
 
-# etcd does not tell who uses it: Patroni, which logs in anew with what its file says.
-- name: Let Patroni take its user of etcd
+# etcd does not report which users are connected, so allow time for Patroni to reauthenticate with the reloaded credentials.
+- name: Wait for Patroni to switch to its new etcd user
   ansible.builtin.pause:
     seconds: "{{ 2 * postgresql_loop_wait + 1 }}"
   when: "'postgresql/etcd' in __postgresql_rotating"

@@ -2,14 +2,14 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Backups of this member's cluster with pgBackRest, when the member is the leader. Runs as postgres.
+"""Back up the cluster with pgBackRest if this member is the leader. Runs as postgres.
 
-`archive FILE` is PostgreSQL's archive_command, `fetch FILE PATH` the restore_command of a standby. `now` makes a full
-copy in every store, `due` in those whose newest is too old, `report` prints as JSON what is there. `give-up SYSTEM`
-lets stores that hold copies of that other cluster take ours beside them.
+`archive FILE` is PostgreSQL's archive_command, and `fetch FILE PATH` is a standby's restore_command. `now` takes a full
+backup to every store, and `due` only to stores whose latest backup is too old. `report` prints the backup status as
+JSON. `give-up SYSTEM` lets stores that hold backups of that other cluster accept this cluster's backups alongside them.
 
-Each store has a configuration of its own beside the one that names all of them: one store's trouble is then never
-another one's.
+In addition to the configuration that lists all stores, each store has its own, so that a failure of one store never
+affects another.
 """
 
 from __future__ import annotations
@@ -33,185 +33,189 @@ ALL = "/etc/pgbackrest/pgbackrest.conf"
 ONE = "/etc/pgbackrest/stores/{}.conf"
 DAY = 86400
 SEGMENT = re.compile(r"[0-9A-F]{24}")
-# Seconds after which a store that was left out is asked again.
+# Seconds before a skipped store is retried.
 AGAIN = 600
-# Seconds that the leader gets to stream a segment before the stores are asked for it, and that a spell of asking lasts.
+# Seconds to wait for the leader to stream a segment before trying the stores, and also how long the stores are tried.
 PATIENCE = 60
-# A standby that cannot stream retries every wal_retrieve_retry_interval. After so many seconds of silence it streamed.
+# A standby that cannot stream retries every wal_retrieve_retry_interval. A gap of this many seconds means it streamed.
 STREAMED = 15
-# Segments of the timeline before that a new leader offers to the stores.
+# Number of segments of the previous timeline that a new leader pushes to the stores.
 OFFERED = 64
 
 
 class Failed(Exception):
-    """A program did not do its work; the text is what it said."""
+    """A command failed. The message is its output."""
 
 
-# Decisions
+# Decision logic
 
 
 def thin(backups: Sequence[Mapping[str, Any]], now: float, days: int) -> tuple[list[str], int]:
-    """Which full copies of one cluster to give up, oldest first, and for how many of the newest all WAL is kept.
+    """Return one cluster's full backups to expire, oldest first, and how many of the latest ones keep all their WAL.
 
-    backups: as `pgbackrest info` prints them, oldest first; days: the span within which every moment can be restored.
-    Everything within the span stays, and the newest copy before it, where that restore begins. Of what is older the
-    first one of each week (ISO 8601) stays; pgBackRest itself gives those up after their own time. A copy with damaged
-    pages takes nobody's place.
+    backups: as `pgbackrest info` prints them, oldest first. days: the point-in-time recovery window.
+    All backups in the window are kept, plus the last one before it, from which the earliest recovery starts. Of the
+    older ones, the first of each ISO 8601 week is kept until pgBackRest's own retention expires it. A backup with
+    corrupt pages is never kept in place of another.
     """
     fulls = [backup for backup in backups if backup["type"] == "full"]
     recent = [backup for backup in fulls if backup["timestamp"]["stop"] >= now - days * DAY]
     older = fulls[: len(fulls) - len(recent)]
-    useful = [backup for backup in older if not backup.get("error")] or older
+    intact = [backup for backup in older if not backup.get("error")] or older
     weeks: dict[tuple[int, int], str] = {}
-    for backup in useful:
+    for backup in intact:
         year, week, _ = datetime.fromtimestamp(backup["timestamp"]["stop"], timezone.utc).isocalendar()
         weeks.setdefault((year, week), backup["label"])
-    kept = {*weeks.values(), *(backup["label"] for backup in useful[-1:])}
+    kept = {*weeks.values(), *(backup["label"] for backup in intact[-1:])}
     return [backup["label"] for backup in older if backup["label"] not in kept], max(1, len(recent) + bool(older))
 
 
 def own(held: Mapping[str, Any], system: str) -> dict[str, Any]:
-    """Of what a store holds, the copies and the WAL of one cluster: those of one that was given up lie beside them."""
+    """Filter a store's backups and WAL archives to one cluster. The store may also hold those of a previous cluster."""
     numbers = {entry["id"] for entry in held["db"] if str(entry["system-id"]) == system}
-    return {name: [one for one in held[name] if one["database"]["id"] in numbers] for name in ("backup", "archive")}
+    return {name: [item for item in held[name] if item["database"]["id"] in numbers] for name in ("backup", "archive")}
 
 
 def thin_all(held: Mapping[str, Any], now: float, days: int) -> tuple[list[str], int]:
-    """`thin` for each cluster of a store. pgBackRest takes one number for all: the one that leaves each its WAL."""
+    """Apply `plan_retention` to each cluster in a store. pgBackRest takes one WAL retention, so use the largest."""
     systems = {str(entry["system-id"]) for entry in held["db"]}
-    each = [thin(own(held, system)["backup"], now, days) for system in sorted(systems)]
-    return [label for surplus, _ in each for label in surplus], max(whole for _, whole in each)
+    plans = [thin(own(held, system)["backup"], now, days) for system in sorted(systems)]
+    return [label for expired, _ in plans for label in expired], max(wal_retention for _, wal_retention in plans)
 
 
 def stranger(held: Mapping[str, Any], system: str, given_up: Mapping[str, Any]) -> str:
-    """The cluster of a store's newest copy, when ours would take its place and nobody has given it up; else empty.
+    """Return the cluster that this one would replace in a store without confirmed data loss, or an empty string.
 
-    A cluster that the store knows from before comes back by a restore, which somebody asked for.
+    That is the cluster of the latest backup. A cluster that the store already knows was restored on purpose.
     """
     systems = {entry["id"]: str(entry["system-id"]) for entry in held["db"]}
     if not held["backup"] or system in systems.values():
         return ""
-    newest = max(held["backup"], key=lambda backup: backup["timestamp"]["stop"])
-    other = systems[newest["database"]["id"]]
+    latest = max(held["backup"], key=lambda backup: backup["timestamp"]["stop"])
+    other = systems[latest["database"]["id"]]
     return "" if other in given_up else other
 
 
 def gap(names: Iterable[str], start: str) -> str:
-    """The first WAL segment that is missing from `start` on, on any timeline; empty when there is none.
+    """Return the first missing WAL segment from `start` onward, on any timeline, or an empty string.
 
-    names: those of all segments that there are. A timeline begins in the segment in which an older one ended, and after
-    a restore anywhere before.
+    names: all available segments. A timeline starts in the segment where an older one ended or, after a restore, in any
+    earlier segment.
     """
-    lines: dict[int, set[int]] = {}
+    timelines: dict[int, set[int]] = {}
     for name in names:
         if name >= start:
-            lines.setdefault(int(name[:8], 16), set()).add(number(name))
-    ended = number(start) - 1
-    for line, there in sorted(lines.items()):
-        first = min(there) if min(there) <= ended + 1 else ended + 1
-        for place in range(first, max(there)):
-            if place not in there:
-                return f"{line:08X}{place >> 8:08X}{place & 0xFF:08X}"
-        ended = max(ended, *there)
+            timelines.setdefault(int(name[:8], 16), set()).add(number(name))
+    last = number(start) - 1
+    for timeline, present in sorted(timelines.items()):
+        first = min(present) if min(present) <= last + 1 else last + 1
+        for position in range(first, max(present)):
+            if position not in present:
+                return f"{timeline:08X}{position >> 8:08X}{position & 0xFF:08X}"
+        last = max(last, *present)
     return ""
 
 
 def starving(before: Mapping[str, Any], place: int, now: float) -> tuple[bool, dict[str, Any]]:
-    """Whether a standby that asks for a segment can't get it from the leader; and what to remember of this.
+    """Return whether a standby should fetch a segment from the stores instead of the leader, and the state to save.
 
-    place: the segment's number; before: what was remembered, `got` when the one before came from a store. PostgreSQL
-    asks here first whenever streaming ends. In a failover it would wait for stores that are down with the leader, so
-    only who asks for the same one for a minute gets it here, and then every other minute, and all that follow it.
-    That minute must be uninterrupted: on a quiet cluster, unrelated reconnects ask for the same segment too.
+    place: the segment number. before: the saved state, where `got` means that the previous segment came from a store.
+    PostgreSQL runs restore_command first whenever streaming ends. In a failover, it would wait for stores that went
+    down with the leader. The stores are therefore used only after a minute of requests for the same segment, then every
+    other minute, and for all segments that follow a fetched one.
+    That minute must be uninterrupted: on a quiet cluster, unrelated reconnects request the same segment too.
     """
-    follows = before.get("got") and place == before["place"] + 1
-    silence = PATIENCE if follows else STREAMED
-    if now - before.get("last", 0) > silence or not (follows or place == before.get("place")):
+    is_next = before.get("got") and place == before["place"] + 1
+    max_idle = PATIENCE if is_next else STREAMED
+    if now - before.get("last", 0) > max_idle or not (is_next or place == before.get("place")):
         return False, {"place": place, "since": now, "last": now}
-    waits = (now - before["since"]) % (2 * PATIENCE) >= PATIENCE
-    return bool(follows or waits), {**before, "place": place, "last": now, "got": False}
+    timed_out = (now - before["since"]) % (2 * PATIENCE) >= PATIENCE
+    return bool(is_next or timed_out), {**before, "place": place, "last": now, "got": False}
 
 
 def due(backups: Sequence[Mapping[str, Any]], now: float, every: int, *, missed: bool) -> bool:
-    """Whether a store needs a full copy: there is none, it is as old as the schedule (seconds) allows, or WAL is
-    missing after it. A timer that comes a little early counts."""
+    """Return whether a store needs a full backup.
+
+    It does if it has none, if the latest is `every` seconds old, or if later WAL is missing. A timer that fires
+    slightly early still counts.
+    """
     fulls = [backup["timestamp"]["stop"] for backup in backups if backup["type"] == "full"]
     return missed or not fulls or now - max(fulls) >= every - 600
 
 
 def left_out(missed: Mapping[str, Mapping[str, Any]], now: float) -> set[str]:
-    """The stores that are not to be asked yet: they failed a short while ago, and the others went on without them."""
+    """Return the stores to skip for now: they failed recently, and archiving continued without them."""
     return {store for store, entry in missed.items() if now - entry["tried"] < AGAIN}
 
 
 def switched(history: str) -> tuple[int, int]:
-    """The timeline before, and the number of the segment in which it ended, from a timeline's history file.
+    """Parse a timeline history file into the parent timeline and the number of the segment where it ended.
 
-    The last line of it is `<parent timeline> <switchpoint> <reason>` (PostgreSQL, access/transam/timeline.c).
-    Raises ValueError for a file without lines. Segments have 16 MB.
+    The last line is `<parent timeline> <switchpoint> <reason>` (PostgreSQL, access/transam/timeline.c).
+    Raises ValueError if the file has no entries. Segments are 16 MB.
     """
     lines = [line.split() for line in history.splitlines() if line.strip() and not line.startswith("#")]
     if not lines:
-        raise ValueError("the history has no line")
+        raise ValueError("the timeline history file has no entries")
     high, low = lines[-1][1].split("/")
     return int(lines[-1][0]), ((int(high, 16) << 32) + int(low, 16)) >> 24
 
 
 def number(segment: str) -> int:
-    """The number of a segment on its timeline, from its file name."""
+    """Return a segment's number within its timeline, from its file name."""
     return (int(segment[8:16], 16) << 8) + int(segment[16:24], 16)
 
 
 def unarchived(names: Sequence[str], timeline: int, end: int) -> list[str]:
-    """Of the files in pg_wal, the complete segments of a timeline that ended in segment `end`, in order."""
-    whole = [name for name in names if SEGMENT.fullmatch(name) and int(name[:8], 16) == timeline]
-    return sorted(name for name in whole if number(name) < end)[-OFFERED:]
+    """Select from the pg_wal file names the complete segments of a timeline that ended in segment `end`, in order."""
+    segment_names = [name for name in names if SEGMENT.fullmatch(name) and int(name[:8], 16) == timeline]
+    return sorted(name for name in segment_names if number(name) < end)[-OFFERED:]
 
 
-# Programs and files
+# Commands and files
 
 
 def pgbackrest(config: str, stanza: str, *arguments: str, timeout: float | None = None) -> str:
-    """Run pgBackRest with a configuration file. Raises Failed with the last of what it said."""
+    """Run pgBackRest with a configuration file. Raises Failed with the end of its output."""
     argv = ["pgbackrest", f"--config={config}", f"--stanza={stanza}", *arguments]
     try:
-        done = subprocess.run(argv, capture_output=True, text=True, check=False, timeout=timeout)
+        result = subprocess.run(argv, capture_output=True, text=True, check=False, timeout=timeout)
     except subprocess.TimeoutExpired as error:
-        raise Failed(f"no answer within {timeout:g} s") from error
-    if done.returncode:
-        said = re.sub(r"(?m)^\S+ \S+ +P\d+ +", "", (done.stdout + done.stderr)).strip()
-        raise Failed(" ".join((said or f"exit status {done.returncode}").split())[-600:])
-    return done.stdout
+        raise Failed(f"timed out after {timeout:g} s") from error
+    if result.returncode:
+        output = re.sub(r"(?m)^\S+ \S+ +P\d+ +", "", (result.stdout + result.stderr)).strip()
+        raise Failed(" ".join((output or f"exit status {result.returncode}").split())[-600:])
+    return result.stdout
 
 
-def ask(given: Mapping[str, Any], sql: str) -> str:
-    """One value from the server here. Raises Failed."""
-    argv = ["psql", "-XAtq", "-h", given["socket"], "-p", str(given["port"]), "-d", "postgres", "-c", sql]
-    done = subprocess.run(argv, capture_output=True, text=True, check=False, timeout=30)
-    if done.returncode:
-        raise Failed(done.stderr.strip())
-    return done.stdout.strip()
+def ask(settings: Mapping[str, Any], sql: str) -> str:
+    """Query the local server for one value. Raises Failed."""
+    argv = ["psql", "-XAtq", "-h", settings["socket"], "-p", str(settings["port"]), "-d", "postgres", "-c", sql]
+    result = subprocess.run(argv, capture_output=True, text=True, check=False, timeout=30)
+    if result.returncode:
+        raise Failed(result.stderr.strip())
+    return result.stdout.strip()
 
 
-def leads(given: Mapping[str, Any]) -> bool:
-    """Whether the server here is the leader. A server that is down is none."""
+def leads(settings: Mapping[str, Any]) -> bool:
+    """Return whether the local server is the leader, or False if it is down."""
     try:
-        return ask(given, "SELECT pg_is_in_recovery()") == "f"
+        return ask(settings, "SELECT pg_is_in_recovery()") == "f"
     except (Failed, subprocess.TimeoutExpired):
         return False
 
 
 def read(name: str) -> dict[str, Any]:
-    """A file of the state; empty when there is none."""
+    """Read a state file, or return an empty dict if it is missing."""
     try:
-        held = json.loads((STATE / name).read_text(encoding="utf-8"))
+        state = json.loads((STATE / name).read_text(encoding="utf-8"))
     except (OSError, ValueError):
         return {}
-    return held if isinstance(held, dict) else {}
+    return state if isinstance(state, dict) else {}
 
 
 def write(name: str, text: str) -> None:
-    """Replace a file of the state, whole or not at all."""
+    """Replace a state file atomically."""
     path = STATE / name
     temporary = path.with_name(f".{path.name}.{os.getpid()}")
     temporary.write_text(text, encoding="utf-8")
@@ -221,20 +225,22 @@ def write(name: str, text: str) -> None:
 
 @contextlib.contextmanager
 def missed_wal() -> Iterator[dict[str, Any]]:
-    """Hold the record of stores that miss WAL alone, change it, and have it written at the end."""
+    """Lock and yield the record of stores with missing WAL, and save any changes on exit."""
     with (STATE / "missed.lock").open("w") as lock:
         fcntl.flock(lock, fcntl.LOCK_EX)
-        held = read("missed.json")
-        before = json.dumps(held)
-        yield held
-        if json.dumps(held) != before:
-            write("missed.json", json.dumps(held, indent=1) + "\n")
+        missed = read("missed.json")
+        before = json.dumps(missed)
+        yield missed
+        if json.dumps(missed) != before:
+            write("missed.json", json.dumps(missed, indent=1) + "\n")
 
 
 @contextlib.contextmanager
 def apart() -> Iterator[None]:
-    """Keep pushes of WAL and preparations of stores apart: they need the same lock of pgBackRest, and a push whose
-    background process does not get it waits for that process for a minute."""
+    """Serialize WAL pushes and stanza setup.
+
+    Both need the same pgBackRest lock. If a push's background process cannot get it, the push hangs for a minute.
+    """
     with (STATE / "push.lock").open("w") as lock:
         fcntl.flock(lock, fcntl.LOCK_EX)
         yield
@@ -244,51 +250,51 @@ def apart() -> Iterator[None]:
 
 
 def waiting(directory: Path) -> list[Path]:
-    """The marks of WAL files that wait to be archived. directory: pg_wal."""
+    """List the .ready files of the WAL queued for archiving. directory: pg_wal."""
     return list((directory / "archive_status").glob("*.ready"))
 
 
-def archive(given: Mapping[str, Any], path: str) -> int:
-    """Push a file to every store. 0 tells PostgreSQL that it may give it up.
+def archive(settings: Mapping[str, Any], path: str) -> int:
+    """Push a WAL file to every store. Exit status 0 allows PostgreSQL to recycle the file.
 
-    A store that fails holds up the file while few are waiting; pgBackRest has pushed it to the others by then. When
-    more wait than `hold` allows, the others go on without that store, and what it misses is remembered. When none takes
-    it, files wait up to `limit`: a server that writes comes before an archive that is whole.
+    While the queue is short, a failing store blocks the file, which pgBackRest has already pushed to the other stores.
+    Once the queue exceeds `hold`, archiving continues without that store and records its gap. If all stores fail, files
+    queue up to `limit`: accepting writes matters more than a complete archive.
     """
-    file = Path(given["data"], path)
-    stanza, now = given["stanza"], time.time()
+    file = Path(settings["data"], path)
+    stanza, now = settings["stanza"], time.time()
     if file.suffix == ".history":
-        offer(given, file)
-    out = left_out(read("missed.json"), now)
-    trouble = "left out"
-    if not out:
+        offer(settings, file)
+    skipped = left_out(read("missed.json"), now)
+    reason = "left out"
+    if not skipped:
         try:
             with apart():
                 pgbackrest(ALL, stanza, "archive-push", str(file))
         except Failed as error:
-            trouble = str(error)
+            reason = str(error)
         else:
             with missed_wal() as missed:
                 for entry in missed.values():
                     entry.setdefault("until", now)
             return 0
-        if not read("missed.json") and len(waiting(file.parent)) << 24 < given["hold"]:
-            print(f"{file.name}: {trouble}", file=sys.stderr)
+        if not read("missed.json") and len(waiting(file.parent)) << 24 < settings["hold"]:
+            print(f"{file.name}: {reason}", file=sys.stderr)
             return 1
-    return archive_apart(given, file, out, now)
+    return archive_apart(settings, file, skipped, now)
 
 
-def archive_apart(given: Mapping[str, Any], file: Path, out: set[str], now: float) -> int:
-    """Push a file to each store by itself, but for those that are left out."""
-    failed = dict.fromkeys(out, "left out")
-    for store in given["stores"]:
-        if store not in out:
+def archive_apart(settings: Mapping[str, Any], file: Path, skipped: set[str], now: float) -> int:
+    """Push a WAL file to each store separately, except the skipped ones."""
+    failed = dict.fromkeys(skipped, "left out")
+    for store in settings["stores"]:
+        if store not in skipped:
             try:
-                pgbackrest(ONE.format(store), given["stanza"], "--no-archive-async", "archive-push", str(file))
+                pgbackrest(ONE.format(store), settings["stanza"], "--no-archive-async", "archive-push", str(file))
             except Failed as error:
                 failed[store] = str(error)
                 print(f"{file.name}: {store}: {error}", file=sys.stderr)
-    if len(failed) == len(given["stores"]) and len(waiting(file.parent)) << 24 < given["limit"]:
+    if len(failed) == len(settings["stores"]) and len(waiting(file.parent)) << 24 < settings["limit"]:
         with missed_wal() as missed:
             for entry in missed.values():
                 entry["tried"] = 0
@@ -297,17 +303,17 @@ def archive_apart(given: Mapping[str, Any], file: Path, out: set[str], now: floa
         for store, reason in failed.items():
             entry = missed.setdefault(store, {"since": now, "file": file.name})
             entry.pop("until", None)
-            if store not in out:
+            if store not in skipped:
                 entry.update(tried=now, error=reason)
         for store in missed.keys() - failed.keys():
             missed[store].setdefault("until", now)
     return 0
 
 
-def offer(given: Mapping[str, Any], history: Path) -> None:
-    """Push what the leader before may have left unarchived when it died; it streamed all of it to here.
+def offer(settings: Mapping[str, Any], history: Path) -> None:
+    """Push the WAL that a failed previous leader may not have archived. This member received all of it by streaming.
 
-    A segment that a store has already is compared and left alone.
+    A segment that a store already has is compared and left unchanged.
     """
     try:
         timeline, end = switched(history.read_text(encoding="utf-8"))
@@ -315,32 +321,32 @@ def offer(given: Mapping[str, Any], history: Path) -> None:
         print(f"{history.name}: {error}", file=sys.stderr)
         return
     for name in unarchived([file.name for file in history.parent.iterdir()], timeline, end):
-        for store in given["stores"]:
+        for store in settings["stores"]:
             try:
                 push = ("--no-archive-async", "archive-push", str(history.parent / name))
-                pgbackrest(ONE.format(store), given["stanza"], *push)
+                pgbackrest(ONE.format(store), settings["stanza"], *push)
             except Failed as error:
                 print(f"{name}: {store}: {error}", file=sys.stderr)
 
 
-# A standby that the leader can't serve any more
+# WAL for a standby that can no longer stream from the leader
 
 
-def fetch(given: Mapping[str, Any], name: str, path: str) -> int:
-    """Get a WAL segment out of whichever store has it. 1 tells PostgreSQL to go on without it, and to stream.
+def fetch(settings: Mapping[str, Any], name: str, path: str) -> int:
+    """Fetch a WAL segment from any store that has it. Exit status 1 makes PostgreSQL fall back to streaming.
 
-    The store that gave the last one is asked first: another one may be down, and is waited for.
+    The store that served the last segment is tried first, because another one may be down and would have to time out.
     """
     if not SEGMENT.fullmatch(name):
-        return 1  # histories come with the stream
-    asks, state = starving(read("fetch.json"), number(name), time.time())
+        return 1  # history files arrive through streaming replication
+    use_stores, state = starving(read("fetch.json"), number(name), time.time())
     write("fetch.json", json.dumps(state) + "\n")
-    for store in sorted(given["stores"], key=lambda store: store != state.get("store")) if asks else ():
+    for store in sorted(settings["stores"], key=lambda store: store != state.get("store")) if use_stores else ():
         with contextlib.suppress(Failed):
-            pgbackrest(ONE.format(store), given["stanza"], "--no-archive-async", "archive-get", name, path)
+            pgbackrest(ONE.format(store), settings["stanza"], "--no-archive-async", "archive-get", name, path)
             write("fetch.json", json.dumps({**state, "last": time.time(), "got": True, "store": store}) + "\n")
             return 0
-    if asks:  # waiting for a store is not a sign that the standby streamed
+    if use_stores:  # waiting for a store is not a sign that the standby streamed
         write("fetch.json", json.dumps({**state, "last": time.time()}) + "\n")
     return 1
 
@@ -348,54 +354,57 @@ def fetch(given: Mapping[str, Any], name: str, path: str) -> int:
 # Backups
 
 
-def info(given: Mapping[str, Any], store: str) -> dict[str, Any]:
-    """What a store holds of the stanza, as `pgbackrest info` prints it. Raises Failed when it can't be told."""
-    answer = json.loads(pgbackrest(ONE.format(store), given["stanza"], "info", "--output=json", timeout=60))
-    stanza: dict[str, Any] = answer[0] if answer else {}
+def info(settings: Mapping[str, Any], store: str) -> dict[str, Any]:
+    """Return a store's `pgbackrest info` output for the stanza. Raises Failed if the store cannot be read."""
+    stanzas = json.loads(pgbackrest(ONE.format(store), settings["stanza"], "info", "--output=json", timeout=60))
+    stanza: dict[str, Any] = stanzas[0] if stanzas else {}
     for repository in stanza.get("repo", ()):
-        if repository["status"]["code"] not in (0, 1, 2, 3):  # 1 and 3 no stanza yet, 2 no backup yet
+        if repository["status"]["code"] not in (0, 1, 2, 3):  # 1 and 3: no stanza yet; 2: no backup yet
             raise Failed(repository["status"]["message"])
     return {"backup": [], "archive": [], "db": [], **stanza}
 
 
-def system(given: Mapping[str, Any]) -> str:
-    """The identifier of the cluster here."""
-    return ask(given, "SELECT system_identifier FROM pg_control_system()")
+def system(settings: Mapping[str, Any]) -> str:
+    """Return the system identifier of the local cluster."""
+    return ask(settings, "SELECT system_identifier FROM pg_control_system()")
 
 
-def refuse_stranger(given: Mapping[str, Any], held: Mapping[str, Any]) -> None:
-    """Raise Failed when a store holds the copies of another cluster, and nobody has given that one up."""
-    other = stranger(held, system(given), read("given_up.json"))
+def refuse_stranger(settings: Mapping[str, Any], held: Mapping[str, Any]) -> None:
+    """Raise Failed if a store holds backups of another cluster whose data loss has not been confirmed."""
+    other = stranger(held, system(settings), read("given_up.json"))
     if other:
-        ended = max((one["timestamp"]["stop"] for one in held["backup"]), default=0)
-        moment = time.strftime("%Y-%m-%d %H:%M UTC", time.gmtime(ended))
+        latest = max((item["timestamp"]["stop"] for item in held["backup"]), default=0)
+        timestamp = time.strftime("%Y-%m-%d %H:%M UTC", time.gmtime(latest))
         raise Failed(
-            f"it holds the copies of another cluster, the newest of {moment}, and takes none of this one; to begin "
-            f"anew beside them: holdfast backup postgresql --confirm-data-loss postgresql/{other}"
+            f"it holds backups of another cluster (latest: {timestamp}) and rejects backups of this one; to start new "
+            f"backups alongside them, run: holdfast backup postgresql --confirm-data-loss postgresql/{other}"
         )
 
 
 def give_up(name: str) -> None:
-    """Remember that the copies of this cluster may be left behind: a store that is down takes ours when it is back."""
+    """Record confirmed data loss for a cluster, so that a store that is down now also accepts new backups later."""
     write("given_up.json", json.dumps({**read("given_up.json"), name: time.time()}) + "\n")
 
 
-def make_stanza(given: Mapping[str, Any], store: str) -> None:
-    """Prepare a store that is new, or that another cluster's copies lie in: those stay where they are, beside ours.
+def make_stanza(settings: Mapping[str, Any], store: str) -> None:
+    """Create the stanza in a new store, or upgrade it in a store with another cluster's backups, which are kept.
 
-    It needs the lock that archiving holds too, so more than one attempt.
+    This needs the same lock as archiving, so it is retried.
     """
     for attempt in range(10):
-        held = info(given, store)
-        if held["db"] and str(held["db"][-1]["system-id"]) == system(given):
-            if attempt:  # the archiver is told, for it rests for a minute after three failures
-                ask(given, "SELECT pg_reload_conf()")
+        contents = info(settings, store)
+        if contents["db"] and str(contents["db"][-1]["system-id"]) == system(settings):
+            if attempt:  # wake the archiver, which sleeps for a minute after three failures
+                ask(settings, "SELECT pg_reload_conf()")
             return
-        refuse_stranger(given, held)
+        refuse_stranger(settings, contents)
         try:
             with apart():
                 pgbackrest(
-                    ONE.format(store), given["stanza"], f"stanza-{'upgrade' if held['db'] else 'create'}", timeout=120
+                    ONE.format(store),
+                    settings["stanza"],
+                    f"stanza-{'upgrade' if contents['db'] else 'create'}",
+                    timeout=120,
                 )
         except Failed:
             if attempt == 9:
@@ -403,52 +412,52 @@ def make_stanza(given: Mapping[str, Any], store: str) -> None:
             time.sleep(3)
 
 
-def back_up(given: Mapping[str, Any], store: str) -> dict[str, Any]:
-    """Make a full copy in one store and give up what is too old. Returns its figures; raises Failed."""
-    config, stanza, begin = ONE.format(store), given["stanza"], time.time()
-    make_stanza(given, store)
-    with missed_wal() as missed:  # its WAL has to come here again, or the copy would never be whole
+def back_up(settings: Mapping[str, Any], store: str) -> dict[str, Any]:
+    """Take a full backup to one store, expire old backups, and return the statistics. Raises Failed."""
+    config, stanza, start = ONE.format(store), settings["stanza"], time.time()
+    make_stanza(settings, store)
+    with missed_wal() as missed:  # resume archiving to this store, or the backup could never complete
         if store in missed:
             missed[store]["tried"] = 0
     pgbackrest(config, stanza, "backup", "--type=full", f"--annotation=member={os.uname().nodename}")
-    with missed_wal() as missed:  # pgBackRest has made sure that the WAL of this copy is there
+    with missed_wal() as missed:  # pgBackRest has verified that this backup's WAL is archived
         missed.pop(store, None)
-    everything = info(given, store)
-    surplus, whole = thin_all(everything, time.time(), given["days"])
-    for label in surplus:
+    contents = info(settings, store)
+    expired, wal_retention = thin_all(contents, time.time(), settings["days"])
+    for label in expired:
         pgbackrest(config, stanza, "expire", f"--set={label}")
-    pgbackrest(config, stanza, "expire", f"--repo1-retention-archive={whole}")
-    newest = own(everything, system(given))["backup"][-1]
+    pgbackrest(config, stanza, "expire", f"--repo1-retention-archive={wal_retention}")
+    latest = own(contents, system(settings))["backup"][-1]
     return {
-        "label": newest["label"],
-        "start": newest["timestamp"]["start"],
-        "stop": newest["timestamp"]["stop"],
-        "seconds": round(time.time() - begin, 1),
-        "bytes": newest["info"]["size"],
-        "stored_bytes": newest["info"]["repository"]["delta"],
+        "label": latest["label"],
+        "start": latest["timestamp"]["start"],
+        "stop": latest["timestamp"]["stop"],
+        "seconds": round(time.time() - start, 1),
+        "bytes": latest["info"]["size"],
+        "stored_bytes": latest["info"]["repository"]["delta"],
     }
 
 
 def run(given: Mapping[str, Any], *, only_due: bool) -> int:
-    """Back up to each store, one after the other. Fails when none took it; `report` tells of each."""
+    """Back up to each store in turn. Fail only if all backups fail; `report` shows the result per store."""
     with (STATE / "run.lock").open("w") as lock:
         fcntl.flock(lock, fcntl.LOCK_EX)
         (STATE / "metrics").mkdir(exist_ok=True)
-        (STATE / "metrics").chmod(0o755)  # collectors read it, whatever umask made it
+        (STATE / "metrics").chmod(0o755)  # readable by collectors, regardless of the umask
         if not leads(given):
             print("not the leader: nothing to do")
             write("run.json", json.dumps({"leader": False, "finished": time.time()}) + "\n")
             return 0
-        # WAL that one store can't take yet is held up for all, and a copy waits for its own: so they come before it.
+        # A store without a stanza blocks archiving to all stores, and a backup waits for its WAL: create stanzas first.
         for store in given["stores"]:
-            with contextlib.suppress(Failed, subprocess.TimeoutExpired):  # the copy there fails with it
+            with contextlib.suppress(Failed, subprocess.TimeoutExpired):  # the backup to this store reports the error
                 make_stanza(given, store)
         stores: dict[str, Any] = {}
         for store in given["stores"]:
             try:
                 missed = store in read("missed.json")
-                held = own(info(given, store), system(given))["backup"]
-                if only_due and not due(held, time.time(), given["every"], missed=missed):
+                contents = own(info(given, store), system(given))["backup"]
+                if only_due and not due(contents, time.time(), given["every"], missed=missed):
                     continue
                 stores[store] = back_up(given, store)
                 print("{}: {label}, {bytes} bytes, {seconds} s".format(store, **stores[store]))
@@ -456,18 +465,18 @@ def run(given: Mapping[str, Any], *, only_due: bool) -> int:
                 stores[store] = {"error": str(error)}
                 print(f"{store}: {error}", file=sys.stderr)
         if not stores:
-            print("every store has a copy that is new enough")
+            print("every store has a recent backup")
             return 0
-        done = {"leader": True, "finished": time.time(), "stores": stores}
-        write("run.json", json.dumps(done, indent=1) + "\n")
-        for name in ("metrics/backup.prom", "backup.prom"):  # the second one is where collectors of before read it
+        summary = {"leader": True, "finished": time.time(), "stores": stores}
+        write("run.json", json.dumps(summary, indent=1) + "\n")
+        for name in ("metrics/backup.prom", "backup.prom"):  # older collectors read the second path
             write(name, metrics(given["stanza"], stores, given["every"]))
     return int(all("error" in entry for entry in stores.values()))
 
 
 def metrics(stanza: str, stores: Mapping[str, Mapping[str, Any]], every: float) -> str:
-    """The last run as a file for a metrics collector, in the text format of Prometheus."""
-    figures: list[tuple[str, str, Callable[[Mapping[str, Any]], Any]]] = [
+    """Format the metrics of the last run in the Prometheus text format, for a textfile collector."""
+    gauges: list[tuple[str, str, Callable[[Mapping[str, Any]], Any]]] = [
         ("success", "Whether the newest attempt worked", lambda entry: int("error" not in entry)),
         ("finished_timestamp_seconds", "When the newest copy was finished", lambda entry: entry.get("stop")),
         ("duration_seconds", "How long it took", lambda entry: entry.get("seconds")),
@@ -476,7 +485,7 @@ def metrics(stanza: str, stores: Mapping[str, Mapping[str, Any]], every: float) 
         ("stored_bytes", "Size of it in the store", lambda entry: entry.get("stored_bytes")),
     ]
     lines = []
-    for name, text, value in figures:
+    for name, text, value in gauges:
         lines += [f"# HELP holdfast_backup_{name} {text}.", f"# TYPE holdfast_backup_{name} gauge"]
         lines += [
             f'holdfast_backup_{name}{{service="postgresql",stanza="{stanza}",store="{store}"}} {value(entry)}'
@@ -486,64 +495,70 @@ def metrics(stanza: str, stores: Mapping[str, Mapping[str, Any]], every: float) 
     return "\n".join(lines) + "\n"
 
 
-def segments(given: Mapping[str, Any], store: str, held: Mapping[str, Any]) -> set[str]:
-    """Names of all WAL segments that a store holds of our cluster."""
-    found: set[str] = set()
+def segments(settings: Mapping[str, Any], store: str, held: Mapping[str, Any]) -> set[str]:
+    """Return the names of all of this cluster's WAL segments in a store."""
+    names: set[str] = set()
     for entry in held["archive"]:
-        path = f"archive/{given['stanza']}/{entry['id']}"
-        listed = pgbackrest(ONE.format(store), given["stanza"], "repo-ls", "--recurse", path, timeout=120)
-        found |= {line.rpartition("/")[2][:24] for line in listed.splitlines() if "/" in line}
-    return {name for name in found if SEGMENT.fullmatch(name)}
+        path = f"archive/{settings['stanza']}/{entry['id']}"
+        listed = pgbackrest(ONE.format(store), settings["stanza"], "repo-ls", "--recurse", path, timeout=120)
+        names |= {line.rpartition("/")[2][:24] for line in listed.splitlines() if "/" in line}
+    return {name for name in names if SEGMENT.fullmatch(name)}
 
 
-def report(given: Mapping[str, Any]) -> dict[str, Any]:
-    """What there is, for a judgement: whether this member leads, and if so each store's copies and the archiver.
+def report(settings: Mapping[str, Any]) -> dict[str, Any]:
+    """Collect the input for the health check: whether this member is the leader and, if so, backup and archiver status.
 
-    gap: the first segment that no store has, of those with which any moment within the span could be restored.
+    gap: the first segment that is needed for the point-in-time recovery window and is missing from all stores.
     """
-    if not leads(given):
+    if not leads(settings):
         return {"leader": False}
     stores: dict[str, Any] = {}
     wal: set[str] = set()
-    begins: list[str] = []
-    for store in given["stores"]:
+    starts: list[str] = []
+    for store in settings["stores"]:
         try:
-            held = info(given, store)
-            refuse_stranger(given, held)
-            held = own(held, system(given))
-            whole = thin(held["backup"], time.time(), given["days"])[1]
-            begins += [one["archive"]["start"] for one in held["backup"] if one["type"] == "full"][-whole:][:1]
-            wal |= segments(given, store, held)
-            stores[store] = {"backups": held["backup"], "archive": held["archive"]}
+            contents = info(settings, store)
+            refuse_stranger(settings, contents)
+            contents = own(contents, system(settings))
+            wal_retention = thin(contents["backup"], time.time(), settings["days"])[1]
+            starts += [item["archive"]["start"] for item in contents["backup"] if item["type"] == "full"][
+                -wal_retention:
+            ][:1]
+            wal |= segments(settings, store, contents)
+            stores[store] = {"backups": contents["backup"], "archive": contents["archive"]}
         except (Failed, subprocess.TimeoutExpired) as error:
             stores[store] = {"error": str(error)}
-    marks = waiting(Path(given["data"], "pg_wal"))
-    ages = [time.time() - mark.stat().st_mtime for mark in marks if mark.exists()]
+    ready_files = waiting(Path(settings["data"], "pg_wal"))
+    ages = [time.time() - ready_file.stat().st_mtime for ready_file in ready_files if ready_file.exists()]
     return {
         "leader": True,
         "now": time.time(),
         "stores": stores,
         "missed": read("missed.json"),
-        "gap": gap(wal | {mark.stem for mark in marks if SEGMENT.fullmatch(mark.stem)}, min(begins)) if begins else "",
-        "waiting": len(marks),
+        "gap": gap(
+            wal | {ready_file.stem for ready_file in ready_files if SEGMENT.fullmatch(ready_file.stem)}, min(starts)
+        )
+        if starts
+        else "",
+        "waiting": len(ready_files),
         "waiting_seconds": max(ages, default=0),
         "last": read("run.json"),
     }
 
 
 def main() -> int:
-    given = json.loads(CONFIG.read_text(encoding="utf-8"))
+    settings = json.loads(CONFIG.read_text(encoding="utf-8"))
     os.umask(0o027)
     if sys.argv[1] == "archive":
-        return archive(given, sys.argv[2])
+        return archive(settings, sys.argv[2])
     if sys.argv[1] == "fetch":
-        return fetch(given, sys.argv[2], sys.argv[3])
+        return fetch(settings, sys.argv[2], sys.argv[3])
     if sys.argv[1] == "give-up":
         give_up(sys.argv[2])
         return 0
     if sys.argv[1] in ("due", "now"):
-        return run(given, only_due=sys.argv[1] == "due")
-    print(json.dumps(report(given)))
+        return run(settings, only_due=sys.argv[1] == "due")
+    print(json.dumps(report(settings)))
     return 0
 
 
