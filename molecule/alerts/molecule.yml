@@ -1,5 +1,5 @@
 ---
-# Outages reach the pager, with the rules' real delays. The scenario `prometheus` covers the rest of this site.
+# Tests that outages reach the pager, with the rules' real delays. The `prometheus` scenario covers the rest of this site.
 scenario:
   name: alerts
   test_sequence: [create, prepare, converge, side_effect, destroy]

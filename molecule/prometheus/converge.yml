@@ -1,3 +1,3 @@
 ---
-- name: The site
+- name: Deploy the site
   ansible.builtin.import_playbook: ../../playbooks/site.yml

@@ -1,5 +1,5 @@
 ---
-# A pair of servers in two zones asks all services of a small site. Its site is inventories/monitoring.
+# Two Prometheus servers in different zones scrape all services of a small site, inventories/monitoring.
 scenario:
   name: prometheus
 ansible:

@@ -1,6 +1,6 @@
 ---
-- name: What the services say themselves
+- name: Run the services' health checks
   ansible.builtin.import_playbook: ../../playbooks/verify.yml
 
-- name: Look from outside
+- name: Run the integration tests
   ansible.builtin.import_playbook: ../shared/testinfra.yml

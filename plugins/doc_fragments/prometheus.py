@@ -6,12 +6,12 @@ from __future__ import annotations
 
 
 class ModuleDocFragment:
-    """How a module logs in to Prometheus, or to Alertmanagers."""
+    """Authentication options for Prometheus and Alertmanager."""
 
     DOCUMENTATION = r"""
 options:
   user:
-    description: Who logs in there.
+    description: User name for basic authentication.
     type: str
     required: true
   password:
@@ -19,7 +19,7 @@ options:
     type: str
     required: true
   ca:
-    description: File of the authorities that certificates are checked against.
+    description: Path to the CA bundle that verifies the server certificate.
     type: path
     required: true
 """

@@ -1,17 +1,17 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Find undefined names in the variables of the role alertmanager."""
+"""Find undefined names in the variables of the alertmanager role."""
 
 from __future__ import annotations
 
 DOCUMENTATION = r"""
 name: alertmanager_problems
-short_description: Find undefined names in the variables of the role alertmanager
+short_description: Find undefined names in the variables of the alertmanager role
 version_added: 0.2.0
 author: [Holdfast founders (@holdfast)]
 description:
-  - Checks the receivers and time intervals that routes name, and the templates that receivers call.
+  - Checks the receivers and time intervals that routes refer to, and the templates that receivers call.
 positional: routes, time_intervals, heartbeat, templates
 options:
   _input:
@@ -34,7 +34,7 @@ options:
     type: str
     required: true
   templates:
-    description: The content of all template files. If it is not given, templates are not checked.
+    description: The content of all template files. If omitted, templates are not checked.
     type: list
     elements: str
 """
@@ -67,19 +67,19 @@ def alertmanager_problems(
     heartbeat: str,
     templates: Sequence[str] | None = None,
 ) -> list[str]:
-    """Return the messages."""
-    names = ["nobody", *(str(one.get("name")) for one in receivers)]
+    """Return a message for each undefined name."""
+    names = ["nobody", *(str(item.get("name")) for item in receivers)]
     problems = [
         *alertmanager.undefined(heartbeat, "alertmanager_heartbeat", names, "alertmanager_receivers"),
-        *alertmanager.routes(routes, "alertmanager_routes", names, [str(one.get("name")) for one in time_intervals]),
+        *alertmanager.routes(routes, "alertmanager_routes", names, [str(item.get("name")) for item in time_intervals]),
         *(alertmanager.templates(receivers, templates) if templates is not None else ()),
     ]
     return abridged([str(problem) for problem in problems])
 
 
 class FilterModule:
-    """Ansible's way to find the filter."""
+    """Filter plugin entry point."""
 
     def filters(self) -> dict[str, Callable[..., Any]]:
-        """Name the filter."""
+        """Return the filters by name."""
         return {"alertmanager_problems": alertmanager_problems}

@@ -11,11 +11,11 @@ short_description: Prepare Alertmanager template files for a host
 version_added: 0.2.0
 author: [Holdfast founders (@holdfast)]
 description:
-  - Gives each file a unique path, and leaves its content unchanged.
+  - Assigns each file a unique path and leaves its content unchanged.
 positional: directory
 options:
   _input:
-    description: The files, as P(holdfast.platform.documents#lookup) returns them with C(format=text).
+    description: The files, as returned by P(holdfast.platform.documents#lookup) with C(format=text).
     type: list
     elements: dict
     required: true
@@ -35,7 +35,7 @@ EXAMPLES = r"""
 
 RETURN = r"""
 _value:
-  description: The files by path, as M(holdfast.platform.bundle) takes them.
+  description: The files by path, in the format that M(holdfast.platform.bundle) expects.
   type: dict
 """
 
@@ -46,16 +46,16 @@ from ansible_collections.holdfast.platform.plugins.plugin_utils._monitoring.name
 
 
 def alertmanager_template_files(texts: Iterable[Mapping[str, str]], directory: str) -> dict[str, dict[str, str]]:
-    """Return the files, in the order given."""
-    made: dict[str, dict[str, str]] = {}
+    """Return the files by path, in input order."""
+    files: dict[str, dict[str, str]] = {}
     for text in texts:
-        made[target(text["file"], directory, ".tmpl", made)] = {"content": text["content"]}
-    return made
+        files[target(text["file"], directory, ".tmpl", files)] = {"content": text["content"]}
+    return files
 
 
 class FilterModule:
-    """Ansible's way to find the filter."""
+    """Filter plugin entry point."""
 
     def filters(self) -> dict[str, Callable[..., Any]]:
-        """Name the filter."""
+        """Return the filters by name."""
         return {"alertmanager_template_files": alertmanager_template_files}

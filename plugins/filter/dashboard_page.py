@@ -1,33 +1,33 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The dashboards of a site as one page."""
+"""Render a site's dashboards as a single HTML page."""
 
 from __future__ import annotations
 
 DOCUMENTATION = r"""
 name: dashboard_page
-short_description: The dashboards of a site as one page
+short_description: Render a site's dashboards as a single HTML page
 version_added: 0.1.0
 author: [Holdfast founders (@holdfast)]
 description:
-  - Makes one HTML file with all charts. It loads nothing.
+  - Renders a self-contained HTML file with all charts. The page loads no external resources.
 positional: dashboards, hosts, site
 options:
   _input:
     description:
-      - What P(holdfast.platform.prometheus_query#module) returned, once for each Prometheus. Each has all figures by
-        itself, but for the time when it was down, so that of the fullest is taken.
+      - The results of P(holdfast.platform.prometheus_query#module), one for each Prometheus server. Each server has all
+        metrics except for its own downtime, so the most complete result is used.
     type: list
     elements: dict
     required: true
   dashboards:
-    description: The dashboards, as P(holdfast.platform.dashboards#lookup) gives them.
+    description: The dashboards, as returned by P(holdfast.platform.dashboards#lookup).
     type: list
     elements: dict
     required: true
   hosts:
-    description: All hosts of the site, as P(holdfast.platform.hosts#lookup) gives them.
+    description: All hosts of the site, as returned by P(holdfast.platform.hosts#lookup).
     type: list
     elements: dict
     required: true
@@ -38,7 +38,7 @@ options:
 """
 
 EXAMPLES = r"""
-- name: Write the page
+- name: Write the dashboard page
   ansible.builtin.copy:
     content: "{{ [asked] | holdfast.platform.dashboard_page(dashboards, hosts, 'north') }}"
     dest: /srv/www/dashboards.html
@@ -50,7 +50,7 @@ EXAMPLES = r"""
 
 RETURN = r"""
 _value:
-  description: The text of the page.
+  description: The HTML of the page.
   type: str
 """
 
@@ -68,24 +68,24 @@ def dashboard_page(
     hosts: Iterable[Mapping[str, str]],
     site: str,
 ) -> str:
-    """Make the page of the answer that has most figures. Raises AnsibleFilterError when there is none."""
+    """Render the page from the most complete result. Raises AnsibleFilterError if no query succeeded."""
     results = list(asked)
-    answers = [one for one in results if "answers" in one]
-    if not answers:
-        reasons = "; ".join(str(one.get("msg", "no reason given")) for one in results)
-        raise AnsibleFilterError(f"dashboard_page: no Prometheus gave figures: {reasons}")
-    return page(site, dashboards, max(answers, key=_figures), {host["name"]: host["zone"] for host in hosts})
+    successful = [result for result in results if "answers" in result]
+    if not successful:
+        reasons = "; ".join(str(result.get("msg", "no reason given")) for result in results)
+        raise AnsibleFilterError(f"dashboard_page: no Prometheus server returned metrics: {reasons}")
+    return page(site, dashboards, max(successful, key=_figures), {host["name"]: host["zone"] for host in hosts})
 
 
 def _figures(answered: Mapping[str, Any]) -> int:
-    """Return the seconds that all series cover together. The step is shorter for a server with less history."""
-    lines = [one["values"] for answer in answered["answers"].values() for one in answer["series"]]
+    """Return the total seconds that all series cover. The step is shorter for a server with less history."""
+    lines = [series["values"] for answer in answered["answers"].values() for series in answer["series"]]
     return int(answered["step"]) * sum(value is not None for values in lines for value in values)
 
 
 class FilterModule:
-    """Ansible's way to find the filter."""
+    """Filter plugin entry point."""
 
     def filters(self) -> dict[str, Callable[..., Any]]:
-        """Name the filter."""
+        """Return the filters by name."""
         return {"dashboard_page": dashboard_page}

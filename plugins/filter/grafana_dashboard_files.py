@@ -11,11 +11,11 @@ short_description: Prepare exported Grafana dashboards for provisioning
 version_added: 0.2.0
 author: [Holdfast founders (@holdfast)]
 description:
-  - Resolves the Prometheus data sources and constants under C(__inputs), and refuses a repeated uid or title.
+  - Resolves the Prometheus data sources and constants under C(__inputs), and rejects duplicate UIDs and titles.
 positional: directory, datasource
 options:
   _input:
-    description: The files, as P(holdfast.platform.documents#lookup) returns them.
+    description: The files, as returned by P(holdfast.platform.documents#lookup).
     type: list
     elements: dict
     required: true
@@ -24,7 +24,7 @@ options:
     type: str
     required: true
   datasource:
-    description: The uid of the Prometheus data source.
+    description: The UID of the Prometheus data source.
     type: str
     required: true
 """
@@ -39,7 +39,7 @@ EXAMPLES = r"""
 
 RETURN = r"""
 _value:
-  description: The files by path, as M(holdfast.platform.bundle) takes them.
+  description: The files by path, in the format that M(holdfast.platform.bundle) expects.
   type: dict
 """
 
@@ -55,7 +55,7 @@ from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems i
 def grafana_dashboard_files(
     documents: Iterable[Mapping[str, Any]], directory: str, datasource: str
 ) -> dict[str, dict[str, str]]:
-    """Return the files; Grafana rereads them by itself. Raises AnsibleFilterError if one cannot be provisioned."""
+    """Return the files, which Grafana reloads automatically. Raises AnsibleFilterError if one cannot be provisioned."""
     try:
         files = exports.files(documents, directory, datasource)
     except InvalidError as error:
@@ -64,8 +64,8 @@ def grafana_dashboard_files(
 
 
 class FilterModule:
-    """Ansible's way to find the filter."""
+    """Filter plugin entry point."""
 
     def filters(self) -> dict[str, Callable[..., Any]]:
-        """Name the filter."""
+        """Return the filters by name."""
         return {"grafana_dashboard_files": grafana_dashboard_files}

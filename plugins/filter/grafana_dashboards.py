@@ -1,26 +1,26 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Dashboards as Grafana reads them."""
+"""Convert dashboards to Grafana's JSON model."""
 
 from __future__ import annotations
 
 DOCUMENTATION = r"""
 name: grafana_dashboards
-short_description: Dashboards as Grafana reads them
+short_description: Convert dashboards to Grafana's JSON model
 version_added: 0.1.0
 author: [Holdfast founders (@holdfast)]
 description:
-  - The reader chooses zones and, where there are several, one of the Prometheus servers.
+  - Each dashboard has variables to select zones and, if there are several, a Prometheus server.
 positional: directory
 options:
   _input:
-    description: Dashboards, as P(holdfast.platform.dashboards#lookup) gives them.
+    description: The dashboards, as returned by P(holdfast.platform.dashboards#lookup).
     type: list
     elements: dict
     required: true
   directory:
-    description: Where the files are to lie.
+    description: The directory for the files on the host.
     type: str
     required: true
 """
@@ -34,7 +34,8 @@ EXAMPLES = r"""
 RETURN = r"""
 _value:
   description:
-    - A file for each dashboard, as P(holdfast.platform.bundle#module) takes them. Grafana finds changed ones by itself.
+    - One file per dashboard, in the format that P(holdfast.platform.bundle#module) expects. Grafana reloads changed
+      files automatically.
   type: dict
   sample: {/srv/dashboards/site.json: {effect: none, content: '{"uid": "holdfast-site"}'}}
 """
@@ -49,22 +50,22 @@ from ansible_collections.holdfast.platform.plugins.plugin_utils._dashboards.graf
 
 
 def grafana_dashboards(dashboards: Sequence[Mapping[str, Any]], directory: str) -> dict[str, dict[str, str]]:
-    """Make the files. Raises AnsibleFilterError for a dashboard in another format."""
-    for number, one in enumerate(dashboards):
-        if not {"name", "title", "panels"} <= one.keys():
+    """Return the dashboard files. Raises AnsibleFilterError for a dashboard in another format."""
+    for number, item in enumerate(dashboards):
+        if not {"name", "title", "panels"} <= item.keys():
             raise AnsibleFilterError(
-                f"grafana_dashboards[{number}]: needs name, title and panels; for a dashboard that Grafana exported, "
-                "save the JSON and name the file in grafana_dashboard_files"
+                f"grafana_dashboards[{number}]: needs name, title and panels; for a dashboard exported from Grafana, "
+                "save the JSON and list the file in grafana_dashboard_files"
             )
     return {
-        f"{directory}/{one['name']}.json": {"effect": "none", "content": f"{json.dumps(dashboard(one), indent=1)}\n"}
-        for one in dashboards
+        f"{directory}/{item['name']}.json": {"effect": "none", "content": f"{json.dumps(dashboard(item), indent=1)}\n"}
+        for item in dashboards
     }
 
 
 class FilterModule:
-    """Ansible's way to find the filter."""
+    """Filter plugin entry point."""
 
     def filters(self) -> dict[str, Callable[..., Any]]:
-        """Name the filter."""
+        """Return the filters by name."""
         return {"grafana_dashboards": grafana_dashboards}

@@ -1,17 +1,17 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Write grafana.ini."""
+"""Render grafana.ini."""
 
 from __future__ import annotations
 
 DOCUMENTATION = r"""
 name: grafana_ini
-short_description: Write grafana.ini
+short_description: Render grafana.ini
 version_added: 0.2.0
 author: [Holdfast founders (@holdfast)]
 description:
-  - Quotes values that Grafana would cut at C(#) or C(;), joins lists with commas, and refuses line breaks.
+  - Quotes values that Grafana would truncate at C(#) or C(;), joins lists with commas, and rejects line breaks.
 positional: settings
 options:
   _input:
@@ -19,7 +19,7 @@ options:
     type: dict
     required: true
   settings:
-    description: The settings to merge over them, as in C(grafana_settings).
+    description: The settings to merge over the defaults, as in C(grafana_settings).
     type: dict
     required: true
 """
@@ -47,7 +47,7 @@ from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems i
 
 
 def grafana_ini(defaults: Mapping[str, Mapping[str, Any]], settings: Mapping[str, Any]) -> str:
-    """Return the file. Raises AnsibleFilterError if a setting cannot be written."""
+    """Return the file content. Raises AnsibleFilterError if a setting cannot be written."""
     try:
         return text(defaults, settings)
     except InvalidError as error:
@@ -55,8 +55,8 @@ def grafana_ini(defaults: Mapping[str, Mapping[str, Any]], settings: Mapping[str
 
 
 class FilterModule:
-    """Ansible's way to find the filter."""
+    """Filter plugin entry point."""
 
     def filters(self) -> dict[str, Callable[..., Any]]:
-        """Name the filter."""
+        """Return the filters by name."""
         return {"grafana_ini": grafana_ini}

@@ -15,7 +15,7 @@ description:
 positional: directory
 options:
   _input:
-    description: The files, as P(holdfast.platform.documents#lookup) returns them with C(format=text).
+    description: The files, as returned by P(holdfast.platform.documents#lookup) with C(format=text).
     type: list
     elements: dict
     required: true
@@ -35,7 +35,7 @@ EXAMPLES = r"""
 
 RETURN = r"""
 _value:
-  description: The files by path, as M(holdfast.platform.bundle) takes them.
+  description: The files by path, in the format that M(holdfast.platform.bundle) expects.
   type: dict
 """
 
@@ -49,7 +49,7 @@ from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems i
 
 
 def prometheus_rule_files(texts: Iterable[Mapping[str, str]], directory: str) -> dict[str, dict[str, str]]:
-    """Return the files. Raises AnsibleFilterError if one holds no rules."""
+    """Return the files by path. Raises AnsibleFilterError if one is not a rule file."""
     try:
         return {path: {"content": content} for path, content in rules.files(texts, directory).items()}
     except InvalidError as error:
@@ -57,8 +57,8 @@ def prometheus_rule_files(texts: Iterable[Mapping[str, str]], directory: str) ->
 
 
 class FilterModule:
-    """Ansible's way to find the filter."""
+    """Filter plugin entry point."""
 
     def filters(self) -> dict[str, Callable[..., Any]]:
-        """Name the filter."""
+        """Return the filters by name."""
         return {"prometheus_rule_files": prometheus_rule_files}

@@ -1,21 +1,21 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Look up the dashboards that the services of a site bring."""
+"""Look up the dashboards of a site's services."""
 
 from __future__ import annotations
 
 DOCUMENTATION = r"""
 name: dashboards
-short_description: The dashboards that the services of the site bring
+short_description: Get the dashboards of the site's services
 version_added: 0.1.0
 author: [Holdfast founders (@holdfast)]
 description:
-  - Reads C(meta/dashboard.yml) beside the descriptor of each service that has hosts in this inventory. Nothing in it is
-    taken for a template of Ansible.
+  - Reads C(meta/dashboard.yml) next to the descriptor of each service that has hosts in this inventory. Ansible does
+    not template the file.
 options:
   _terms:
-    description: None is taken.
+    description: This lookup takes no terms.
     type: list
     elements: str
 """
@@ -29,9 +29,9 @@ EXAMPLES = r"""
 RETURN = r"""
 _raw:
   description:
-    - One item, which is the list of dashboards, that of the site first. With C(query), take its first item.
-    - A dashboard has C(name), C(title) and C(panels). A panel has C(title), C(shows) (what a person reads from it),
-      C(unit) and C(query), in which C($zone) stands for the zones that a reader has chosen.
+    - A single item, the list of dashboards, starting with the site overview. With C(query), use the first item.
+    - A dashboard has C(name), C(title) and C(panels). A panel has C(title), C(shows) (how to read the panel), C(unit)
+      and C(query), in which C($zone) is a placeholder for the selected zones.
   type: list
   elements: list
   sample:
@@ -55,5 +55,5 @@ class LookupModule(SiteLookup):
     about = "the dashboards"
 
     def found(self, services: Sequence[Service], catalogue: Catalogue, inventory: Inventory) -> list[Any]:  # noqa: ARG002 - the interface
-        """Make the list of dashboards."""
+        """Return the dashboards."""
         return panels.dashboards(services)

@@ -1,34 +1,34 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Look up what the controller knows of a site, as metrics."""
+"""Export the controller's data about a site as Prometheus metrics."""
 
 from __future__ import annotations
 
 DOCUMENTATION = r"""
 name: figures
-short_description: What only the controller knows of a site, as metrics
+short_description: Export site data that only the controller has as Prometheus metrics
 version_added: 0.1.0
 author: [Holdfast founders (@holdfast)]
 description:
-  - How old the site's secrets are and when they are due, which rotations are under way, and when a copy of each service
-    was last proven. Names and moments, never a value.
+  - Reports the age and rotation due date of the site's secrets, the rotations in progress, and the last successful
+    restore test of each service's backups. The metrics contain names and timestamps, never secret values.
 options:
   _terms:
-    description: None is taken.
+    description: This lookup takes no terms.
     type: list
     elements: str
 """
 
 EXAMPLES = r"""
-- name: Show them
+- name: Show the controller's metrics
   ansible.builtin.debug:
     msg: "{{ lookup('holdfast.platform.figures') }}"
 """
 
 RETURN = r"""
 _raw:
-  description: One text, as Prometheus reads it.
+  description: A single string in the Prometheus text exposition format.
   type: list
   elements: str
 """
@@ -50,17 +50,17 @@ class LookupModule(LookupBase):
     """`lookup('holdfast.platform.figures')`."""
 
     def run(self, terms: list[str], variables: dict[str, Any] | None = None, **kwargs: Any) -> list[str]:
-        """Return a list that holds the text."""
+        """Return the metrics text as a single item."""
         self.set_options(var_options=variables, direct=kwargs)
         if terms:
-            raise AnsibleError("give no terms: the figures are those of the whole site")
+            raise AnsibleError("expected no terms: this lookup returns the metrics of the whole site")
         variables = variables or {}
         try:
             store = open_store(variables, self._templar, self._loader)
-            secrets = {f"{owner}/{name}": one for owner in store.owners() for name, one in store.read(owner).items()}
+            secrets = {f"{owner}/{name}": item for owner in store.owners() for name, item in store.read(owner).items()}
             records = evidence.readable(evidence.read(evidence_file.path(variables, self._templar))[0])
             groups = Inventory(variables, self._templar).groups_with_hosts()
             services = catalogue.load(check=False).backed_up(groups)
         except (SecretsError, InvalidError, evidence.EvidenceError) as error:
             raise AnsibleError(str(error)) from error
-        return [figures.metrics(secrets, records, [one.name for one in services if "drill" in one.verbs])]
+        return [figures.metrics(secrets, records, [item.name for item in services if "drill" in item.verbs])]

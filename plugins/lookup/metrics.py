@@ -1,27 +1,27 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Look up where the services of a site give their metrics."""
+"""Look up the metrics endpoints of a site's services."""
 
 from __future__ import annotations
 
 DOCUMENTATION = r"""
 name: metrics
-short_description: Where the services of the site give their metrics
+short_description: Get the metrics endpoints of the site's services
 version_added: 0.1.0
 author: [Holdfast founders (@holdfast)]
 description:
-  - Takes C(metrics) of the descriptors of all services that have hosts in this inventory.
-  - Reads the catalogue and the inventory alone, never facts, and no secret.
+  - Reads C(metrics) from the descriptor of each service that has hosts in this inventory.
+  - Uses only the service catalog and the inventory, never facts or secrets.
 options:
   _terms:
-    description: None is taken.
+    description: This lookup takes no terms.
     type: list
     elements: str
 """
 
 EXAMPLES = r"""
-- name: Show what there is to scrape
+- name: Show the scrape targets
   ansible.builtin.debug:
     msg: "{{ lookup('holdfast.platform.metrics') }}"
 """
@@ -29,13 +29,14 @@ EXAMPLES = r"""
 RETURN = r"""
 _raw:
   description:
-    - One item, which is the list of endpoints. With C(query), take its first item.
-    - An endpoint has C(job) (the service, and the endpoint's name where there are several), C(service), C(port),
-      C(path), C(params) (those of the query, a list of values each), C(scheme), C(server_name) (what its certificate
-      names, where that is not the address), C(user) and C(secret) (owner and name of the password, as
-      P(holdfast.platform.secret#lookup) takes it, or of a token where the user is empty; both empty where no login is
-      asked for), C(ca) (likewise, the authority that signs its certificate, where it is not the site's), and C(hosts),
-      as P(holdfast.platform.hosts#lookup) gives them.
+    - A single item, the list of endpoints. With C(query), use the first item.
+    - An endpoint has C(job) (the service name, plus the endpoint name if there are several), C(service), C(port),
+      C(path), C(params) (query parameters, each a list of values), C(scheme), C(server_name) (the name in its
+      certificate, if that is not the address), C(user), C(secret), C(ca) and C(hosts) (as returned by
+      P(holdfast.platform.hosts#lookup)).
+    - C(secret) is the owner and name of the password, as P(holdfast.platform.secret#lookup) expects them, or of a token
+      if C(user) is empty. Both are empty if the endpoint needs no authentication. C(ca) likewise identifies the CA that
+      signs the endpoint's certificate, if that is not the site CA.
   type: list
   elements: list
   sample:
@@ -64,8 +65,8 @@ from ansible_collections.holdfast.platform.plugins.plugin_utils._site.whole impo
 class LookupModule(SiteLookup):
     """`lookup('holdfast.platform.metrics')`."""
 
-    about = "the metrics"
+    about = "the metrics endpoints"
 
     def found(self, services: Sequence[Service], catalogue: Catalogue, inventory: Inventory) -> list[Any]:
-        """Make the list of endpoints."""
+        """Return the endpoints."""
         return metrics.jobs(catalogue, services, lambda name: inventory.hosts(name, catalogue), inventory.overrides())

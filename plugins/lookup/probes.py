@@ -1,28 +1,28 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Look up who is asked from outside whether it serves."""
+"""Look up the blackbox probe targets of a site."""
 
 from __future__ import annotations
 
 DOCUMENTATION = r"""
 name: probes
-short_description: Which members of the site's services are asked from outside, and by which hosts
+short_description: Get the blackbox probe targets of the site and the hosts that probe them
 version_added: 0.1.0
 author: [Holdfast founders (@holdfast)]
 description:
-  - Takes C(probe) of the descriptors of all services that have hosts in this inventory, or C(login) where there is
-    none. Hosts of services with C(probes) ask, each the members in other zones.
-  - Reads the catalogue and the inventory alone, never facts, and no secret.
+  - Reads C(probe), or C(login) as a fallback, from the descriptor of each service that has hosts in this inventory.
+    Each host of a service with C(probes) probes the members in other zones.
+  - Uses only the service catalog and the inventory, never facts or secrets.
 options:
   _terms:
-    description: None is taken.
+    description: This lookup takes no terms.
     type: list
     elements: str
 """
 
 EXAMPLES = r"""
-- name: Show who is asked
+- name: Show the probe targets
   ansible.builtin.debug:
     msg: "{{ lookup('holdfast.platform.probes') }}"
 """
@@ -30,10 +30,10 @@ EXAMPLES = r"""
 RETURN = r"""
 _raw:
   description:
-    - One item, which is the list of members. With C(query), take its first item.
-    - A member has C(service), C(host), C(zone), C(target) (where it is asked, with the path for HTTP), C(way), and
-      C(askers), address and port of those who ask it. The way is C(http), C(http_foreign) where another CA than the
-      site's vouches for it, C(tls), or C(tcp) where nothing more is known.
+    - A single item, the list of probed members. With C(query), use the first item.
+    - A member has C(service), C(host), C(zone), C(target) (the probed address, with the path for HTTP), C(way) (the
+      probe type) and C(askers) (the address and port of each prober). The probe type is C(http), C(http_foreign) if the
+      certificate is not signed by the site CA, C(tls), or C(tcp) if nothing else is known about the port.
   type: list
   elements: list
   sample:
@@ -57,8 +57,8 @@ from ansible_collections.holdfast.platform.plugins.plugin_utils._site.whole impo
 class LookupModule(SiteLookup):
     """`lookup('holdfast.platform.probes')`."""
 
-    about = "the members"
+    about = "the probe targets"
 
     def found(self, services: Sequence[Service], catalogue: Catalogue, inventory: Inventory) -> list[Any]:
-        """Make the list of members."""
+        """Return the probed members."""
         return probes.probes(catalogue, services, lambda name: inventory.hosts(name, catalogue), inventory.overrides())

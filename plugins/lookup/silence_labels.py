@@ -12,8 +12,8 @@ version_added: 0.2.0
 author: [Holdfast founders (@holdfast)]
 description:
   - Splits values at commas, and drops labels without a value.
-  - A host, zone or service that the site does not have is an error. It is only a warning if Prometheus has jobs or
-    rules from the inventory, because their alerts can have any labels.
+  - A host, zone or service that is not part of the site is an error. It is only a warning if the inventory defines
+    custom Prometheus jobs or rules, because their alerts can have any labels.
 options:
   _terms:
     description: One mapping of C(host), C(zone) and C(service) to their values.
@@ -35,7 +35,7 @@ EXAMPLES = r"""
 
 RETURN = r"""
 _raw:
-  description: One item, the labels as M(holdfast.platform.silence) takes them.
+  description: A single item, the labels in the format that M(holdfast.platform.silence) expects.
   type: list
   elements: dict
 """
@@ -62,17 +62,18 @@ CUSTOM = (
 
 
 def _check(labels: dict[str, list[str]], inventory: Inventory) -> None:
-    """Raise InvalidError, or warn, if the site lacks a value."""
+    """Raise InvalidError, or warn, if a label value is not part of the site."""
     services = catalogue.load(check=False)
     hosts, placed = inventory.hosts("site", services), services.placed(inventory.groups_with_hosts())
     rules = [rule for group in metrics.rules(placed) for rule in group.get("rules") or ()]
-    named = {str((rule.get("labels") or {}).get("service", "")) for rule in rules}
-    # Alerts about a secret have its owner as their service.
-    named |= {"pki", *inventory.setting("site_secrets", {})}
+    service_labels = {str((rule.get("labels") or {}).get("service", "")) for rule in rules}
+    # The service label of an alert about a secret is the secret's owner.
+    service_labels |= {"pki", *inventory.setting("site_secrets", {})}
     known = {
         "host": {host["name"] for host in hosts},
         "zone": {host["zone"] for host in hosts},
-        "service": {service.name for service in placed} | {name for name in named if name and "{{" not in name},
+        "service": {service.name for service in placed}
+        | {name for name in service_labels if name and "{{" not in name},
     }
     problems = silences.unknown(labels, known)
     servers = [inventory.variables_of(host["name"]) for host in inventory.hosts("prometheus", services)]
@@ -86,7 +87,7 @@ class LookupModule(LookupBase):
     """`lookup('holdfast.platform.silence_labels', labels)`."""
 
     def run(self, terms: list[Any], variables: dict[str, Any] | None = None, **kwargs: Any) -> list[Any]:
-        """Return a list that holds the labels."""
+        """Return the labels as a single item."""
         self.set_options(var_options=variables, direct=kwargs)
         labels = {name: list(map(str, listed(value))) for name, value in terms[0].items() if listed(value)}
         try:

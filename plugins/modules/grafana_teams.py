@@ -7,22 +7,22 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: grafana_teams
-short_description: Teams of Grafana, and the folders that they may see
+short_description: Manage Grafana teams and their folder permissions
 version_added: 0.1.0
 author:
   - Holdfast founders (@holdfast)
 description:
-  - Makes teams and folders that are missing. A folder that a team names is for such teams and for administrators alone.
-  - Teams and folders that are not named stay as they are. Who belongs to a team is said in Grafana.
+  - Creates missing teams and folders. A folder that teams list is restricted to those teams and to administrators.
+  - Unlisted teams and folders are left unchanged. Manage team membership in Grafana.
 extends_documentation_fragment:
   - holdfast.platform.prometheus
 attributes:
   check_mode:
     support: full
-    description: Says what would be done.
+    description: Reports the changes without making them.
   diff_mode:
     support: none
-    description: The steps say it.
+    description: The returned steps describe the changes.
 options:
   url:
     description: Base URL of Grafana.
@@ -36,7 +36,7 @@ options:
 """
 
 EXAMPLES = r"""
-- name: Let the shop's people see their dashboards
+- name: Grant the shop team access to its dashboards
   holdfast.platform.grafana_teams:
     url: https://10.77.1.61:3000
     user: admin
@@ -48,7 +48,7 @@ EXAMPLES = r"""
 
 RETURN = r"""
 steps:
-  description: What was done, in words.
+  description: A description of each change.
   type: list
   elements: str
   returned: always
@@ -75,17 +75,17 @@ def main() -> None:
         },
         supports_check_mode=True,
     )
-    given = module.params
+    params = module.params
     try:
-        teams.judge(given["teams"])
-        client = Client([given["url"]], username=given["user"], password=given["password"], ca_path=given["ca"])
-        steps = teams.reconcile(client, given["teams"], check=module.check_mode)
+        teams.judge(params["teams"])
+        client = Client([params["url"]], username=params["user"], password=params["password"], ca_path=params["ca"])
+        steps = teams.reconcile(client, params["teams"], check=module.check_mode)
     except ValueError as error:
         module.fail_json(msg=str(error))
     except (AbsentError, FailedError, UnavailableError) as error:
         if not (module.check_mode and getattr(error, "absent", False)):
-            module.fail_json(msg=f"Grafana's teams could not be brought to what is declared: {error}")
-        steps = ["make all teams, once it runs"]
+            module.fail_json(msg=f"Failed to reconcile the Grafana teams: {error}")
+        steps = ["create all teams once Grafana is running"]
     module.exit_json(changed=bool(steps), steps=steps)
 
 

@@ -7,52 +7,52 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: prometheus_health
-short_description: Check whether a Prometheus gets all metrics, and whether its alerts arrive
+short_description: Check Prometheus scrape targets, rules and alert delivery
 version_added: 0.1.0
 author:
   - Holdfast founders (@holdfast)
 description:
-  - Fails with all that is wrong. Hosts that give no metrics, each with the reason; rules that can't be evaluated; an
-    Alertmanager that does not have the alert C(Watchdog), which always fires.
+  - Fails with a list of all problems. It reports targets that return no metrics, each with the reason, rules that fail
+    to evaluate, and Alertmanagers that do not have the always-firing C(Watchdog) alert.
 extends_documentation_fragment:
   - holdfast.platform.prometheus
 attributes:
   check_mode:
     support: full
-    description: It only reads.
+    description: The module is read-only.
   diff_mode:
     support: none
-    description: It only reads.
+    description: The module is read-only.
 options:
   url:
-    description: Base URL of the Prometheus.
+    description: Base URL of the Prometheus server.
     type: str
     required: true
   jobs:
-    description: The hosts that have to give metrics, by job.
+    description: The hosts that must return metrics, by job.
     type: dict
     required: true
   alerts_to:
-    description: Base URLs of the Alertmanagers that have to get the alerts.
+    description: Base URLs of the Alertmanagers that must receive the alerts.
     type: list
     elements: str
     default: []
   alerts_user:
-    description: Who logs in at the Alertmanagers.
+    description: User name for the Alertmanagers.
     type: str
   alerts_password:
     description: Password of O(alerts_user).
     type: str
   timeout:
     description:
-      - Seconds for which something may be wrong before it counts. A new host is asked for the first time, and
-        Prometheus repeats an alert after a minute.
+      - Seconds to wait for problems to clear before failing. A new host needs its first scrape, and Prometheus resends
+        an alert after a minute.
     type: int
     default: 90
 """
 
 EXAMPLES = r"""
-- name: Ask Prometheus who gives no metrics
+- name: Check that Prometheus scrapes all etcd members
   holdfast.platform.prometheus_health:
     url: https://10.77.1.61:9090
     user: admin
@@ -63,7 +63,7 @@ EXAMPLES = r"""
 
 RETURN = r"""
 problems:
-  description: What is wrong, in words.
+  description: A message for each problem.
   type: list
   elements: str
   returned: always
@@ -90,28 +90,28 @@ def main() -> None:
         },
         supports_check_mode=True,
     )
-    given = module.params
+    params = module.params
 
     def client(url: str, prefix: str = "") -> Client:
-        login = {"username": given[f"{prefix}user"], "password": given[f"{prefix}password"]}
-        return Client([url], ca_path=given["ca"], **login)
+        login = {"username": params[f"{prefix}user"], "password": params[f"{prefix}password"]}
+        return Client([url], ca_path=params["ca"], **login)
 
-    def look() -> list[str]:
-        own = client(given["url"])
+    def find_problems() -> list[str]:
+        prometheus = client(params["url"])
         try:
-            active = own.request(given["url"], "/api/v1/targets?state=active")["data"]["activeTargets"]
-            problems = rules.targets(given["jobs"], active)
-            problems += rules.rules(own.request(given["url"], "/api/v1/rules")["data"]["groups"])
+            active = prometheus.request(params["url"], "/api/v1/targets?state=active")["data"]["activeTargets"]
+            problems = rules.targets(params["jobs"], active)
+            problems += rules.rules(prometheus.request(params["url"], "/api/v1/rules")["data"]["groups"])
         except (AbsentError, FailedError) as error:
             return [str(error)]
-        for url in given["alerts_to"]:
+        for url in params["alerts_to"]:
             try:
                 problems += rules.arrived(url, client(url, "alerts_").request(url, "/api/v2/alerts"))
             except (AbsentError, FailedError) as error:
                 problems.append(str(error))
         return problems
 
-    problems = until(look, given["timeout"], 2)
+    problems = until(find_problems, params["timeout"], 2)
     if problems:
         module.fail_json(msg=f"prometheus: {'; '.join(problems)}", problems=problems)
     module.exit_json(changed=False, problems=[])

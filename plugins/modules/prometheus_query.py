@@ -7,52 +7,52 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: prometheus_query
-short_description: Ask a Prometheus for the course of expressions over the last hours
+short_description: Run Prometheus range queries over the last few hours
 version_added: 0.1.0
 author:
   - Holdfast founders (@holdfast)
 description:
-  - Asks for all expressions in one go. One that Prometheus refuses spoils no other one.
+  - Runs all queries in one task. A query that Prometheus rejects does not affect the others.
 extends_documentation_fragment:
   - holdfast.platform.prometheus
 attributes:
   check_mode:
     support: full
-    description: It only reads.
+    description: The module is read-only.
   diff_mode:
     support: none
-    description: It only reads.
+    description: The module is read-only.
 options:
   url:
-    description: Base URL of the Prometheus.
+    description: Base URL of the Prometheus server.
     type: str
     required: true
   queries:
-    description: Expressions, as Prometheus writes them. The variable C($zone) in one stands for all zones.
+    description: PromQL expressions. The variable C($zone) matches all zones.
     type: list
     elements: str
     required: true
   hours:
-    description: How far to look back.
+    description: Length of the time range in hours, ending now.
     type: float
     default: 6
   trim:
-    description: Whether to start at the oldest data if Prometheus has less than O(hours) of them.
+    description: Whether to start at the oldest sample if Prometheus has less than O(hours) of history.
     type: bool
     default: false
     version_added: 0.2.0
   points:
-    description: How many values a series has at most.
+    description: Maximum number of values per series.
     type: int
     default: 360
   limit:
-    description: How many series an expression gives at most. Those that came highest are taken.
+    description: Maximum number of series per expression. The series with the highest peak values are returned.
     type: int
     default: 40
 """
 
 EXAMPLES = r"""
-- name: Ask how full the disks were
+- name: Query the disk usage history
   holdfast.platform.prometheus_query:
     url: https://10.77.1.61:9090
     user: admin
@@ -63,22 +63,22 @@ EXAMPLES = r"""
 
 RETURN = r"""
 start:
-  description: The first time, in seconds since 1970.
+  description: The first timestamp, in Unix time.
   type: int
   returned: success
 step:
-  description: Seconds between two times.
+  description: Seconds between two timestamps.
   type: int
   returned: success
 count:
-  description: The number of times.
+  description: The number of timestamps.
   type: int
   returned: success
 answers:
   description:
-    - By expression, C(series) with C(labels) and C(values) each, C(more), which is the number of series beyond
-      O(limit), and C(problem), which says why there is no answer.
-    - A series has a value for each time, none where it had none.
+    - The results by expression. Each has C(series) (with C(labels) and C(values)), C(more) (the number of series beyond
+      O(limit)) and C(problem) (the error, if the query was rejected).
+    - A series has one value per timestamp, or null where a sample is missing.
   type: dict
   returned: success
   sample: {up: {series: [{labels: {host: data-a1}, values: [1, null, 1]}], more: 0, problem: ""}}
@@ -108,31 +108,35 @@ def main() -> None:
         },
         supports_check_mode=True,
     )
-    given = module.params
-    if given["hours"] <= 0 or given["points"] < 2:
-        module.fail_json(msg="hours, points: give a time to look back, and at least two points")
-    client = Client([given["url"]], ca_path=given["ca"], username=given["user"], password=given["password"])
-    now, seconds = int(time.time()), given["hours"] * 3600
-    start, step, count = grid(now, seconds, given["points"])
+    params = module.params
+    if params["hours"] <= 0 or params["points"] < 2:
+        module.fail_json(msg="hours, points: specify a positive time range and at least two points")
+    client = Client([params["url"]], ca_path=params["ca"], username=params["user"], password=params["password"])
+    now, seconds = int(time.time()), params["hours"] * 3600
+    start, step, count = grid(now, seconds, params["points"])
 
-    def matrix(query: str) -> Any:
-        asked = {"query": query.replace("$zone", ".*"), "start": start, "end": now, "step": step}
-        return client.request(given["url"], f"/api/v1/query_range?{urlencode(asked)}", timeout=30)["data"]["result"]
+    def query_range(query: str) -> Any:
+        args = {"query": query.replace("$zone", ".*"), "start": start, "end": now, "step": step}
+        return client.request(params["url"], f"/api/v1/query_range?{urlencode(args)}", timeout=30)["data"]["result"]
 
-    def ask(query: str) -> dict[str, Any]:
+    def run_query(query: str) -> dict[str, Any]:
         try:
-            result = matrix(query)
+            result = query_range(query)
         except FailedError as error:
-            if error.status not in (400, 422):  # the expression's own fault
+            if error.status not in (400, 422):  # these statuses mean that the expression is at fault
                 raise
             return {"series": [], "more": 0, "problem": str(error)}
         series = course(result, start, step, count)
-        return {"series": highest(series, given["limit"]), "more": max(0, len(series) - given["limit"]), "problem": ""}
+        return {
+            "series": highest(series, params["limit"]),
+            "more": max(0, len(series) - params["limit"]),
+            "problem": "",
+        }
 
     try:
-        if given["trim"]:
-            start, step, count = grid(now, since(matrix("count(up)"), now, seconds, step), given["points"])
-        answers = {query: ask(query) for query in given["queries"]}
+        if params["trim"]:
+            start, step, count = grid(now, since(query_range("count(up)"), now, seconds, step), params["points"])
+        answers = {query: run_query(query) for query in params["queries"]}
     except (AbsentError, FailedError) as error:
         module.fail_json(msg=f"prometheus: {error}")
     module.exit_json(changed=False, start=start, step=step, count=count, answers=answers)

@@ -7,48 +7,49 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: silence
-short_description: Let Alertmanagers tell nobody of what is expected
+short_description: Create or expire an Alertmanager silence
 version_added: 0.1.0
 author:
   - Holdfast founders (@holdfast)
 description:
-  - Silences the alerts that have all of some labels, or ends such a silence. The first Alertmanager that answers is
-    told, and tells the others.
-  - Changes nothing when such alerts are silent for as long already.
+  - Silences the alerts that match all of the specified labels, or expires such a silence. The request goes to the first
+    Alertmanager that responds, which replicates the change to the others.
+  - Changes nothing if the alerts are already silenced for at least that long.
 extends_documentation_fragment:
   - holdfast.platform.prometheus
 attributes:
   check_mode:
     support: full
-    description: Says whether there is something to do.
+    description: Reports whether a change is needed.
   diff_mode:
     support: none
-    description: There is nothing to compare.
+    description: The module returns no diff.
 options:
   state:
-    description: Whether the alerts are to be silent.
+    description: Whether the silence should exist.
     type: str
     choices: [present, absent]
     default: present
   labels:
-    description: What the alerts are about, such as V({"host":"data-a1"}). A list of values stands for any of them.
+    description: Alert labels to match, such as V({"host":"data-a1"}). A list matches any of its values.
     type: dict
     required: true
   duration:
-    description: How long, such as V(30m), V(2h) or V(1d).
+    description: Duration of the silence, such as V(30m), V(2h) or V(1d).
     type: str
     default: 1h
   author:
-    description: Who wants it.
+    description: Author of the silence.
     type: str
     default: holdfast
   reason:
     description:
-      - Why; V(planned work) if nothing is said.
-      - With O(state=absent) only silences end that have this reason; by default all that are about these labels.
+      - Comment on the silence. Defaults to V(planned work).
+      - With O(state=absent), only silences with this comment are expired. If omitted, all silences with these labels
+        are expired.
     type: str
   needed:
-    description: Whether it is a failure when no Alertmanager answers.
+    description: Whether to fail if no Alertmanager responds.
     type: bool
     default: true
   urls:
@@ -57,14 +58,14 @@ options:
     elements: str
     required: true
   ca:
-    description: File of the authorities that certificates are checked against.
+    description: Path to the CA bundle that verifies the server certificate.
     type: path
     required: false
     default: /etc/holdfast/ca.crt
 """
 
 EXAMPLES = r"""
-- name: Expect that a host is down
+- name: Silence the alerts for a host during maintenance
   holdfast.platform.silence:
     labels: {host: data-a1}
     duration: 2h
@@ -77,12 +78,12 @@ EXAMPLES = r"""
 
 RETURN = r"""
 ids:
-  description: The silences that were made, or have ended.
+  description: The IDs of the silences that were created or expired.
   type: list
   elements: str
   returned: always
 msg:
-  description: What was done, in words.
+  description: A description of the result.
   type: str
   returned: always
 """
@@ -116,34 +117,36 @@ def main() -> None:
         },
         supports_check_mode=True,
     )
-    given = module.params
+    params = module.params
     labels = {
         name: sorted(map(str, value)) if isinstance(value, list) else [str(value)]
-        for name, value in given["labels"].items()
+        for name, value in params["labels"].items()
     }
-    about = ", ".join(f"{name} {' or '.join(values)}" for name, values in labels.items())
+    selector = ", ".join(f"{name} {' or '.join(values)}" for name, values in labels.items())
     if not labels or not all(labels.values()):
-        module.fail_json(msg="labels: empty; name at least one, or all alerts would be silent")
+        module.fail_json(msg="labels: empty; specify at least one, or all alerts would be silenced")
     try:
-        until = silences.end(given["duration"], datetime.now(timezone.utc))
-        client = Client(given["urls"], username=given["user"], password=given["password"], ca_path=given["ca"])
-        url, known = client.first("/api/v2/silences")
-        there = silences.same(known, labels)
-        if given["state"] == "present":
-            if any(silences.lasts(one, until) for one in there):
-                module.exit_json(changed=False, ids=[], msg=f"alerts of {about} are silent for as long already")
-            made = []
+        until = silences.end(params["duration"], datetime.now(timezone.utc))
+        client = Client(params["urls"], username=params["user"], password=params["password"], ca_path=params["ca"])
+        url, existing = client.first("/api/v2/silences")
+        matching = silences.same(existing, labels)
+        if params["state"] == "present":
+            if any(silences.lasts(item, until) for item in matching):
+                module.exit_json(changed=False, ids=[], msg=f"alerts for {selector} are already silenced for that long")
+            created = []
             if not module.check_mode:
-                body = silences.new(labels, until, given["author"], given["reason"] or "planned work")
-                made = [client.request(url, "/api/v2/silences", method="POST", body=body)["silenceID"]]
-            module.exit_json(changed=True, ids=made, msg=f"nobody is told of {about} until {until:%Y-%m-%d %H:%M} UTC")
-        over = [one["id"] for one in there if given["reason"] in (None, one["comment"])]
-        for one in over if not module.check_mode else ():
-            client.request(url, f"/api/v2/silence/{one}", method="DELETE")
-        told = f"people are told of {about} again" if over else f"there was no silence of {about}"
-        module.exit_json(changed=bool(over), ids=over, msg=told)
+                body = silences.new(labels, until, params["author"], params["reason"] or "planned work")
+                created = [client.request(url, "/api/v2/silences", method="POST", body=body)["silenceID"]]
+            module.exit_json(
+                changed=True, ids=created, msg=f"silenced alerts for {selector} until {until:%Y-%m-%d %H:%M} UTC"
+            )
+        expired = [item["id"] for item in matching if params["reason"] in (None, item["comment"])]
+        for item in expired if not module.check_mode else ():
+            client.request(url, f"/api/v2/silence/{item}", method="DELETE")
+        message = f"expired the silence for {selector}" if expired else f"no silence found for {selector}"
+        module.exit_json(changed=bool(expired), ids=expired, msg=message)
     except (AbsentError, FailedError, UnavailableError) as error:
-        if given["needed"]:
+        if params["needed"]:
             module.fail_json(msg=f"no silence was changed: {error}")
         module.exit_json(changed=False, ids=[], msg=f"alerts are not silenced: {error}")
     except ValueError as error:

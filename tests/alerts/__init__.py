@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Alerts, proven: `*.yml` has cases for each role's rules, and the package makes the faults on a lab's hosts."""
+"""Alert tests: `*.yml` has promtool tests for each role's rules, and this package injects the faults on lab hosts."""
 
 from __future__ import annotations

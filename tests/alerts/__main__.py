@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Command line: python -m tests.alerts [--for 30s]. Each fault is made, told of, healed, and told to be over."""
+"""Inject and repair each fault, and check its firing and resolved alerts. Usage: python -m tests.alerts [--for 30s]."""
 
 from __future__ import annotations
 
@@ -22,59 +22,64 @@ from . import rules
 from .faults import ROUNDS, Fault
 from .pager import Pager, listening
 
-#: Seconds from the moment that a rule's own time is over to the receiver, and from a fault's end to the all-clear.
+#: Timeouts in seconds: from the end of a rule's `for` to the notification, and from the repair to the resolved one.
 DUE, CLEAR = 45, 120
 
-#: Somebody wants the test to end.
+#: Set when a signal interrupts the test.
 STOPPED = Event()
 
 
 def prove(lab: RunningLab, pager: Pager, fault: Fault, rule: Mapping[str, Any]) -> str:
-    """Make a fault, heal it when the pager has heard of it, and wait for the all-clear. Returns a line for people.
+    """Inject a fault, repair it once the pager is notified, and wait for the alert to resolve. Returns a report line.
 
-    Raises AssertionError when one of both does not come in time.
+    Raises AssertionError if either notification does not arrive in time.
     """
 
-    def told(status: str, since: float) -> Mapping[str, Any] | None:
+    def notification(status: str, since: float) -> Mapping[str, Any] | None:
         if STOPPED.is_set():
             raise KeyboardInterrupt
-        heard = pager.heard(fault.alert, **fault.labels)
-        return next((one for one in heard if one["status"] == status and one["at"] >= since), None)
+        received = pager.heard(fault.alert, **fault.labels)
+        return next((alert for alert in received if alert["status"] == status and alert["at"] >= since), None)
 
     before = pager.heard(fault.alert, **fault.labels)
-    assert not before or before[-1]["status"] == "resolved", f"{fault.alert} fires before there is a fault"
-    waits = rules.seconds(rule.get("for", ""))
-    begun = time.time()
+    assert not before or before[-1]["status"] == "resolved", f"{fault.alert} is firing before the fault was injected"
+    delay = rules.seconds(rule.get("for", ""))
+    started = time.time()
     try:
         fault.make(lab, pager)
-        due = waits + fault.takes + DUE
-        page = eventually(lambda: told("firing", begun), due, f"{fault.alert} is told")
+        timeout = delay + fault.takes + DUE
+        firing = eventually(lambda: notification("firing", started), timeout, f"the pager is notified of {fault.alert}")
     finally:
         fault.heal(lab, pager)
-    healed = time.time()
-    clear = eventually(lambda: told("resolved", begun), fault.lasts + CLEAR, f"the all-clear of {fault.alert}")
-    after, over = page["at"] - begun, max(0, clear["at"] - healed)
-    line = f"{fault.alert:<22}{waits:>5}{after:>8.0f}{over:>11.0f}  {fault.what}: {page['annotations']['summary']}"
+    repaired = time.time()
+    resolved = eventually(lambda: notification("resolved", started), fault.lasts + CLEAR, f"{fault.alert} is resolved")
+    to_firing, to_resolved = firing["at"] - started, max(0, resolved["at"] - repaired)
+    line = (
+        f"{fault.alert:<22}{delay:>5}{to_firing:>8.0f}{to_resolved:>11.0f}  "
+        f"{fault.what}: {firing['annotations']['summary']}"
+    )
     say(line)
     return line
 
 
-def attempt(lab: RunningLab, pager: Pager, fault: Fault, known: Mapping[str, Mapping[str, Any]]) -> tuple[bool, str]:
-    """Whether an alert was proven, and its line."""
+def attempt(
+    lab: RunningLab, pager: Pager, fault: Fault, rules_by_alert: Mapping[str, Mapping[str, Any]]
+) -> tuple[bool, str]:
+    """Test an alert, and return whether it passed and its report line."""
     try:
-        return True, prove(lab, pager, fault, known[fault.alert])
+        return True, prove(lab, pager, fault, rules_by_alert[fault.alert])
     except (AssertionError, LabError) as error:
         say(f"{fault.alert}: {error}")
         return False, f"{fault.alert:<22}FAILED  {fault.what}: {error}"
 
 
 def main(argv: Sequence[str] | None = None) -> int:
-    """Prove all critical alerts that the lab can have; 1 when one did not arrive, 2 when there is nothing to ask."""
+    """Test all critical alerts that the lab can trigger. Returns 1 if one did not arrive, 2 if no lab is running."""
     parser = argparse.ArgumentParser(prog="python -m tests.alerts", description=__doc__)
-    parser.add_argument("--for", dest="most", default="", help="no rule waits for longer, such as 30s")
-    parser.add_argument("--alert", action="append", default=[], help="only this one; may be given again")
+    parser.add_argument("--for", dest="most", default="", help="maximum `for` duration of any rule, such as 30s")
+    parser.add_argument("--alert", action="append", default=[], help="test only this alert; may be repeated")
     arguments = parser.parse_args(argv)
-    for number in (signal.SIGTERM, signal.SIGINT):  # all faults are healed first
+    for number in (signal.SIGTERM, signal.SIGINT):  # repair all faults before exiting
         signal.signal(number, lambda *_: STOPPED.set())
     try:
         lab = running()
@@ -83,27 +88,27 @@ def main(argv: Sequence[str] | None = None) -> int:
         return 2
     groups = lab.evaluated("lookup('holdfast.platform.alert_rules')")
     if arguments.most:
-        say(f"no rule waits for longer than {arguments.most} in this test; at a site they do")
+        say(f"this test limits the `for` duration of all rules to {arguments.most}; real sites wait longer")
         groups = rules.shortened(groups, arguments.most)
         rules.apply(lab, groups)
-    # Of those with one name the first that fires.
+    # Among rules with the same name, use the one that fires first.
     by_time = sorted(rules.critical(groups), key=lambda rule: -rules.seconds(rule.get("for", "")))
-    known = {rule["alert"]: rule for rule in by_time}
+    rules_by_alert = {rule["alert"]: rule for rule in by_time}
     results: list[tuple[bool, str]] = []
     try:
         with listening(lab) as pager, ThreadPoolExecutor() as pool:
             for faults in ROUNDS:
-                wanted = [one for one in faults if one.alert in (arguments.alert or known)]
-                results += pool.map(lambda fault: attempt(lab, pager, fault, known), wanted)
+                selected = [candidate for candidate in faults if candidate.alert in (arguments.alert or rules_by_alert)]
+                results += pool.map(lambda fault: attempt(lab, pager, fault, rules_by_alert), selected)
     finally:
         if arguments.most:
             rules.apply(lab)
-    print("\nalert                 waits    told  all-clear  (seconds: the rule's own, from the fault, from its end)")
+    print("\nalert                   for  firing   resolved  (seconds: rule delay, since the fault, since the repair)")
     print(*(line for _, line in results), sep="\n")
-    tried = {fault.alert for faults in ROUNDS for fault in faults}
-    if missing := sorted(known.keys() - tried):
+    covered = {fault.alert for faults in ROUNDS for fault in faults}
+    if missing := sorted(rules_by_alert.keys() - covered):
         print(f"SKIPPED, no fault is injected for: {', '.join(missing)}")
-    return 0 if all(proven for proven, _ in results) else 1
+    return 0 if all(passed for passed, _ in results) else 1
 
 
 if __name__ == "__main__":

@@ -3,12 +3,12 @@ rule_files: [../../roles/blackbox_exporter/meta/alerts.yml]
 group_eval_order: [probes, holdfast/blackbox_exporter/slow]
 evaluation_interval: 1m
 tests:
-  # One asker that gets no answer is the asker's trouble.
+  # If only one prober gets no response, the problem is with that prober.
   - interval: 1m
     input_series:
       - {series: 'probe_success{instance="10.0.1.61:9115", service="etcd", host="data-c1", zone="c"}', values: 1 0x9}
       - {series: 'probe_success{instance="10.0.2.61:9115", service="etcd", host="data-c1", zone="c"}', values: 1x4 0x5}
-      - {series: 'probe_success{instance="10.0.2.61:9115", service="etcd", host="data-a1", zone="a"}', values: 0x10}      # with its host
+      - {series: 'probe_success{instance="10.0.2.61:9115", service="etcd", host="data-a1", zone="a"}', values: 0x10}      # its host is down too
       - {series: 'up{job="node_exporter", host="data-a1"}', values: 0x10}
       - {series: 'up{job="node_exporter", host="data-c1"}', values: 1x10}
     alert_rule_test:
@@ -21,8 +21,8 @@ tests:
               summary: etcd on data-c1 does not answer hosts in other zones
               runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#endpointdown
 
-  # Five minutes are too much for three days, and the trouble an hour later for an hour. A service that has lost one of two members goes on, one that never
-  # answered is new, and of a young one a minute is no share of three days.
+  # A five-minute outage exhausts the 3-day budget, and the outage an hour later the 1-hour budget. No alert for a service that lost one of two members,
+  # for a new service that has never responded, or on the 3-day window for a recently deployed service that was down for a minute.
   - interval: 1m
     input_series:
       - {series: 'probe_success{service="shop", host="app-a1", zone="a"}', values: 1x1500 0x4 1x60 0x60}
@@ -69,7 +69,7 @@ tests:
               summary: etcd on data-a1 shows a certificate that ends in 6d 22h 50m 0s
               runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#certificateends
 
-  # Nobody probes a1 any more. One of two probers is enough for b1.
+  # No prober probes a1 anymore. One of two probers is enough for b1.
   - interval: 1m
     input_series:
       - {series: 'up{job="probe", service="etcd", host="a1", instance="b"}', values: 1x4 0x15}

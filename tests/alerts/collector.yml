@@ -2,7 +2,7 @@
 rule_files: [../../roles/collector/meta/alerts.yml]
 evaluation_interval: 1m
 tests:
-  # The store is away from the tenth minute on, and 1 % of the room fills each minute.
+  # The log backend is down from minute 10, and the queue fills by 1% per minute.
   - interval: 1m
     input_series:
       - {series: 'otelcol_exporter_queue_size{host="data-a1", zone="a", data_type="logs"}', values: 0x9 0+1x60}

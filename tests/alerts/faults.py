@@ -1,8 +1,10 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What goes wrong, for each critical alert that a lab can have. SITE=monitoring has most, SITE=full and
-SITE=kubernetes the others."""
+"""A fault for each critical alert that a lab can trigger.
+
+SITE=monitoring covers most of them. SITE=full and SITE=kubernetes cover the rest.
+"""
 
 from __future__ import annotations
 
@@ -18,10 +20,10 @@ Act = Callable[[RunningLab, Pager], object]
 
 @dataclass(frozen=True)
 class Fault:
-    """One fault, and the alert that has to tell of it.
+    """A fault and the alert that must report it.
 
-    takes: seconds until the rule can see it, beyond those that any rule has. lasts: seconds that it sees it when it is
-    over.
+    takes: extra seconds until the rule can detect the fault, beyond the usual delay. lasts: seconds for which the rule
+    still matches after the repair.
     """
 
     alert: str
@@ -34,32 +36,32 @@ class Fault:
 
 
 def on(hosts: str, command: str) -> Act:
-    """A shell command as root on hosts, whose names have spaces between them."""
+    """Return an action that runs a shell command as root. hosts: space-separated host names."""
     return lambda lab, _: [lab.run(host, command, timeout=300) for host in hosts.split()]
 
 
 def sql(statement: str) -> str:
-    """The command for what PostgreSQL is to do."""
+    """Return the shell command that runs an SQL statement."""
     return f'cd /; runuser -u postgres -- psql -XAtqc "{statement}"'
 
 
 def on_postgresql(command: str, *, standbys: bool) -> Act:
-    """A shell command on the hosts of PostgreSQL that follow, or on the one that leads."""
+    """Return an action that runs a shell command on the PostgreSQL standbys, or on the leader."""
 
     def act(lab: RunningLab, _: Pager) -> None:
-        follows = {host: lab.run(host, sql("SELECT pg_is_in_recovery()")).strip() == "t" for host in ALL.split()}
-        for host in (host for host, one in follows.items() if one == standbys):
+        is_standby = {host: lab.run(host, sql("SELECT pg_is_in_recovery()")).strip() == "t" for host in ALL.split()}
+        for host in (host for host, standby in is_standby.items() if standby == standbys):
             lab.run(host, command)
 
     return act
 
 
-def both(*acts: Act) -> Act:
-    return lambda lab, pager: [act(lab, pager) for act in acts]
+def both(*actions: Act) -> Act:
+    return lambda lab, pager: [act(lab, pager) for act in actions]
 
 
 def mount(path: str) -> str:
-    """The command that mounts a small file system. A container has no names of loop devices."""
+    """Return the command that mounts a small file system. A container has no loop device nodes."""
     return (
         "set -e; test -e /dev/loop-control || mknod /dev/loop-control c 10 237;"
         " command -v mkfs.ext4 >/dev/null || apt-get -qy install e2fsprogs >/dev/null;"
@@ -69,11 +71,11 @@ def mount(path: str) -> str:
 
 
 ALL = "data-a1 data-b1 data-c1"
-#: The process that replays WAL. Patroni ends a pause that PostgreSQL was asked for.
+#: The process that replays WAL. Pausing replay in PostgreSQL does not work, because Patroni resumes it.
 REPLAY = "pgrep -f '^postgres: .*startup'"
-#: More than a standby may lack: 80 MB.
+#: Writes 80 MB of WAL, which exceeds the allowed replication lag.
 WRITE = sql("SELECT count(pg_logical_emit_message(false, 'test', repeat('x', 1000000))) FROM generate_series(1, 80)")
-#: Its neighbours find nobody at the port of Redis, and the exporter on its host does.
+#: Blocks the Redis port for other hosts. The local exporter can still connect.
 CLOSE = (
     "nft -f - <<< 'table inet closed { chain in { type filter hook input priority -300;"
     ' iifname != "lo" tcp dport 6379 drop; }; }'
@@ -81,7 +83,7 @@ CLOSE = (
 )
 OPEN = "nft delete table inet closed"
 FULL = "/srv/full"
-#: What the host that made the newest copies of PostgreSQL tells of them.
+#: Contains the backup metrics on the host that made the latest PostgreSQL backups.
 COPIES = "/var/lib/holdfast/postgresql-backup"
 AGED = "/etc/holdfast/pki/aged"
 LOOK = "systemctl start holdfast-certificate-ends.service"
@@ -105,14 +107,14 @@ OUTAGES = (
     Fault(
         "FilesystemReadOnly",
         "a disk is remounted read-only",
-        on("data-a1", f"{mount(DATA)}; sleep 80; mount -o remount,ro {DATA}"),  # it has to be seen writable first
+        on("data-a1", f"{mount(DATA)}; sleep 80; mount -o remount,ro {DATA}"),  # must be scraped as writable first
         on("data-a1", f"umount {DATA}; rm -r {DATA} {DATA}.image"),
         {"host": "data-a1", "mountpoint": DATA},
     ),
 )
 
-#: The faults of a round are made at once: they don't touch each other. Nobody listened before the first one, so what
-#: tells of that comes later.
+#: The faults of a round are independent and injected in parallel. No receiver was listening before the first round,
+#: so AlertsUndelivered is tested later.
 ROUNDS = (
     (
         Fault(
@@ -124,14 +126,14 @@ ROUNDS = (
         ),
         Fault(
             "EndpointDown",
-            "other zones can't reach a port",
+            "a port is unreachable from other zones",
             on("data-b1", CLOSE),
             on("data-b1", OPEN),
             {"host": "data-b1", "service": "redis"},
         ),
         Fault(
             "ReplicaBehind",
-            "the standbys stop to replay",
+            "the standbys stop replaying WAL",
             both(on_postgresql(f"kill -STOP $({REPLAY})", standbys=True), on_postgresql(WRITE, standbys=False)),
             on_postgresql(f"kill -CONT $({REPLAY})", standbys=True),
         ),
@@ -144,7 +146,7 @@ ROUNDS = (
         ),
         Fault(
             "CertificateEnds",
-            "a certificate is six days from its end",
+            "a certificate expires in six days",
             on(
                 "data-a1",
                 f"set -e; mkdir {AGED}; openssl req -x509 -newkey ed25519 -nodes -subj /CN=aged -days 6"
@@ -155,7 +157,7 @@ ROUNDS = (
         ),
         Fault(
             "CopyOld",
-            "the newest copies are 14 hours old",
+            "the latest backups are 14 hours old",
             on(
                 ALL,
                 f"cd {COPIES}/metrics && test -e backup.prom || exit 0; cp -p backup.prom {COPIES}/kept;"
@@ -174,7 +176,7 @@ ROUNDS = (
         ),
         Fault(
             "PublishersBlocked",
-            "a member has too little memory, by its own limit",
+            "a member exceeds its memory watermark",
             on("data-a1", "rabbitmqctl set_vm_memory_high_watermark absolute 1MB"),
             on(
                 "data-a1",
@@ -198,7 +200,7 @@ ROUNDS = (
             on("application-b1", "systemctl stop kubelet"),
             on("application-b1", "systemctl start kubelet"),
             {"host": "application-b1"},
-            takes=60,  # its cluster waits for 40 s, and is asked twice a minute
+            takes=60,  # the node grace period is 40 s, and the cluster is polled twice a minute
             lasts=30,
         ),
     ),
@@ -216,10 +218,10 @@ ROUNDS = (
     (
         Fault(
             "AlertsUndelivered",
-            "a receiver refuses what it is sent",
+            "a receiver rejects notifications",
             lambda _, pager: pager.deaf.add("/pulse"),
             lambda _, pager: pager.deaf.discard("/pulse"),
-            takes=120,  # the Watchdog is sent once a minute, and tried for as long
+            takes=120,  # the Watchdog is sent once a minute and retried for another minute
             lasts=300,
         ),
         Fault(
@@ -242,14 +244,14 @@ ROUNDS = (
     (
         Fault(
             "HostDown",
-            "a host loses its power: one of those that watch",
+            "a monitoring host loses power",
             lambda lab, _: lab.stop("watch-b1"),
             lambda lab, _: lab.start("watch-b1"),
             {"host": "watch-b1"},
         ),
         Fault(
             "ZoneDown",
-            "a zone is cut off",
+            "a zone is partitioned",
             lambda lab, _: lab.lab.zone_cut("c", "both"),
             lambda lab, _: lab.lab.zone_heal("c"),
             {"zone": "c"},

@@ -7,7 +7,7 @@ tests:
     input_series:
       - {series: 'up{job="node_exporter", host="data-a1", zone="a"}', values: 1x2 0x10}
       - {series: 'up{job="node_exporter", host="data-b1", zone="b"}', values: 1x12}
-      - {series: 'up{job="etcd", host="data-b1", zone="b"}', values: 0x12}      # another alert's
+      - {series: 'up{job="etcd", host="data-b1", zone="b"}', values: 0x12}      # covered by another alert
     alert_rule_test:
       - {eval_time: 6m, alertname: HostDown, exp_alerts: []}
       - eval_time: 8m
@@ -63,7 +63,7 @@ tests:
               summary: The certificate etcd of etcd on data-a1 ends in 6d 23h 0m 0s
               runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#certificateends
 
-  # One disk loses six percent an hour; another one does too, and has plenty left.
+  # Two disks each fill by 6% per hour, but one has plenty of space left.
   - interval: 5m
     input_series:
       - {series: 'node_filesystem_size_bytes{host="data-a1", zone="a", mountpoint="/", fstype="ext4"}', values: 1000x100}
@@ -108,7 +108,7 @@ tests:
               summary: 2 files of redis on data-a1 were changed by hand
               runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#fileschanged
 
-  # /srv/data is remounted, / is read-only from the start, and /srv/archive is read-only on purpose.
+  # /srv/data is remounted, / is read-only from the start, and /srv/archive is intentionally read-only.
   - interval: 1m
     input_series:
       - {series: 'node_filesystem_readonly{host="a1", mountpoint="/srv/data", fstype="ext4"}', values: 0x4 1x90}

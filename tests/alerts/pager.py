@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The person who is told: a small server on the lab's gateways, to which its Alertmanagers send."""
+"""A fake pager: a small webhook receiver on the lab's gateways for its Alertmanagers."""
 
 from __future__ import annotations
 
@@ -20,20 +20,22 @@ PORT = 9199
 
 
 class Pager:
-    """What was heard: alerts as Alertmanagers send them, each with `path` and `at`, in order."""
+    """Received alerts in order, in Alertmanager's webhook format, each with `path` and `at`."""
 
     def __init__(self, token: str) -> None:
         self.token = token
         self.all: list[Mapping[str, Any]] = []
         self.deaf: set[str] = set()
-        """Paths that answer that they can't."""
+        """Paths that respond with status 503."""
 
     def heard(self, alert: str, **labels: str) -> list[Mapping[str, Any]]:
-        """What it was told of an alert, in order."""
-        return [one for one in self.all if {"alertname": alert, **labels}.items() <= one["labels"].items()]
+        """Return the notifications for an alert, in order."""
+        return [
+            received for received in self.all if {"alertname": alert, **labels}.items() <= received["labels"].items()
+        ]
 
     def take(self, path: str, authorization: str, body: bytes) -> int:
-        """Write a message down; returns the status of the answer."""
+        """Record a notification and return the response status."""
         if authorization != f"Bearer {self.token}":
             return 401
         if path in self.deaf:
@@ -44,24 +46,24 @@ class Pager:
 
 @contextmanager
 def listening(lab: RunningLab) -> Iterator[Pager]:
-    """A pager at the gateway of each zone, so that a cut between zones leaves each host one."""
+    """Run the pager on each zone's gateway, so that every host can reach it during a network partition."""
     pager = Pager(lab.secret("alertmanager/pager"))
 
-    class Answer(BaseHTTPRequestHandler):
+    class Handler(BaseHTTPRequestHandler):
         def do_POST(self) -> None:
             body = self.rfile.read(int(self.headers["Content-Length"]))
             self.send_response(pager.take(self.path, self.headers.get("Authorization", ""), body))
             self.end_headers()
 
         def log_message(self, *_: object) -> None:
-            """Nothing: the tests say what was heard."""
+            """Suppress request logging. The tests report the notifications."""
 
     client = engine.connect()
     assert client is not None
     with ExitStack() as stack:
         for subnets in lab.lab.zones(client).values():
             for subnet in subnets:
-                server = stack.enter_context(ThreadingHTTPServer((str(network.gateway(subnet)), PORT), Answer))
+                server = stack.enter_context(ThreadingHTTPServer((str(network.gateway(subnet)), PORT), Handler))
                 stack.callback(server.shutdown)
                 Thread(target=server.serve_forever, daemon=True).start()
         yield pager

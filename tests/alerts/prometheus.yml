@@ -7,7 +7,7 @@ tests:
       - {series: 'up{job="redis", host="data-a1"}', values: 1 0x5}
       - {series: 'up{job="redis", host="data-b1"}', values: 1x6}
       - {series: 'up{job="node_exporter", host="data-a1"}', values: 1x6}
-      - {series: 'up{job="redis", host="data-c1"}', values: 0x6}      # with its host, which is another alert's
+      - {series: 'up{job="redis", host="data-c1"}', values: 0x6}      # its host is down too, which another alert covers
       - {series: 'up{job="node_exporter", host="data-c1"}', values: 0x6}
     alert_rule_test:
       - {eval_time: 2m, alertname: MemberDown, exp_alerts: []}
@@ -41,7 +41,7 @@ tests:
               summary: postgresql/patroni on data-a1 has started 4 times within half an hour
               runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#keepsrestarting
 
-  # Both servers have the figures, and one may be behind.
+  # Both servers have the controller's metrics, and one may be out of date.
   - interval: 1h
     input_series:
       - {series: 'holdfast_rotation_begun_seconds{secret="redis/admin", host="watch-a1"}', values: 0x5}
@@ -77,7 +77,7 @@ tests:
               summary: "No copy of postgresql was restored for 35d 1h 0m 0s: nobody knows whether they are good"
               runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#copyunproven
 
-  # A copy each hour; the fourth and all after it fail. Then another member makes them, to the other store.
+  # Hourly backups fail from the fourth on. Then another member takes over and backs up to the other store.
   - interval: 5m
     input_series:
       - {series: 'holdfast_backup_time_seconds{service="redis", repository="backup-a1", host="data-a1"}',
@@ -98,7 +98,7 @@ tests:
               summary: backup-a1 has had no new copy of redis for hours
               runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#copyold
 
-  # A daily backup is not late after a few hours.
+  # A daily backup is not overdue after a few hours.
   - interval: 5m
     input_series:
       - {series: 'holdfast_backup_time_seconds{service="redis", repository="backup-a1", host="data-a1"}', values: 0x330}
@@ -130,7 +130,7 @@ tests:
               summary: "No member of postgresql/patroni responds"
               runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#servicedown
 
-  # The metrics of Redis's backups disappear. Those of etcd move to another host.
+  # The Redis backup metrics disappear. The etcd backup metrics move to another host.
   - interval: 1m
     input_series:
       - {series: 'holdfast_backup_time_seconds{service="redis", host="a1"}', values: 1x4 stale}

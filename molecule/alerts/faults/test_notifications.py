@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A failure and its end are each reported once, unless they are silenced."""
+"""An alert and its resolution each send one notification, unless the alert is silenced."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ from tests.runs import good
 from tests.waiting import eventually
 
 HOST, SILENCED = "data-c1", "data-b1"
-#: Seconds: the rule waits for 120, and all that comes before and after may take 45.
+#: In seconds: the rule's `for` is 120, plus up to 45 for scraping and delivery.
 DUE = 165
 CLIENT = "--http.config.file=/etc/holdfast/alertmanager/client.yml --alertmanager.url=https://$(hostname -f):9093"
 
@@ -29,7 +29,7 @@ def test_a_member_that_is_down_is_reported_unless_it_is_silenced(watch: Watch) -
     finally:
         watch.lab.run(SILENCED, "systemctl start prometheus-redis-exporter")
         watch.lab.run(HOST, "systemctl start redis-server")
-    assert [one["status"] for one in fired] == ["firing"]
+    assert [alert["status"] for alert in fired] == ["firing"]
     assert fired[0]["path"] == "/pager"
     assert fired[0]["annotations"]["summary"] == f"redis on {HOST} has not answered for 2 minutes"
     eventually(lambda: watch.heard("MemberDown", host=HOST)[-1]["status"] == "resolved", 90, "the alert is resolved")
@@ -39,7 +39,7 @@ def test_a_member_that_is_down_is_reported_unless_it_is_silenced(watch: Watch) -
 
 
 def test_a_lost_zone_is_reported_once(watch: Watch) -> None:
-    """One of two Prometheus and two of three Alertmanagers are left; then all have to agree again."""
+    """One of two Prometheus servers and two of three Alertmanagers remain. Afterward, all must agree again."""
     lost = [host for host in watch.lab.containers if host.endswith("-b1")]
     for host in lost:
         watch.lab.stop(host)
@@ -49,5 +49,5 @@ def test_a_lost_zone_is_reported_once(watch: Watch) -> None:
         for host in lost:
             watch.lab.start(host)
     eventually(lambda: watch.heard("ZoneDown", zone="b")[-1]["status"] == "resolved", 120, "the alert is resolved")
-    assert [one["status"] for one in watch.heard("ZoneDown", zone="b")] == ["firing", "resolved"]
+    assert [alert["status"] for alert in watch.heard("ZoneDown", zone="b")] == ["firing", "resolved"]
     good(watch.lab.play(ROOT / "playbooks/verify.yml", "--tags", "prometheus,alertmanager"))

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Rule files, templates, time intervals and virtual IPs through their whole life, and rolling restarts."""
+"""The lifecycle of rule files, templates, time intervals and virtual IPs, and rolling restarts."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ from tests.integration.conftest import ROOT
 from tests.runs import good
 from tests.waiting import eventually
 
-#: The group has the name of one of the collection's. Unquoted, `yes` is a string for Prometheus.
+#: The group has the same name as a built-in group. Prometheus reads an unquoted `yes` as a string.
 RULES = """
 groups:
   - name: prometheus
@@ -33,7 +33,7 @@ kind: PrometheusRule
 spec: {groups: [{name: prometheus, rules: [{alert: Till, expr: vector(1), labels: {step: STEP}}]}]}
 """
 TEMPLATE = '{{ define "shop.text" }}STEP {{ .Status }}{{ end }}'
-#: Name of the files, and the alert whose route is inside its time interval; the other one is muted.
+#: The file name, the alert whose route is active during the time interval, and the alert that is muted.
 STEPS = [("created", "Shop", "Till"), ("renamed", "Till", "Shop")]
 UNITS = {"prometheus": SERVERS, "prometheus-alertmanager": ALERTMANAGERS}
 VIP = "198.51.100.10"
@@ -82,38 +82,38 @@ def test_files_and_time_intervals_are_created_changed_and_removed(watch: Watch, 
         check(watch, *step)
     good(deploy(watch, "alertmanager,prometheus"))
     assert provided(watch) == set()
-    own = 'prometheus_rule_group_rules{rule_group=~"/etc/holdfast/.*"}'
-    eventually(lambda: not watch.asked(SERVERS[0], own), 45, "the rules are unloaded")
+    custom_rules = 'prometheus_rule_group_rules{rule_group=~"/etc/holdfast/.*"}'
+    eventually(lambda: not watch.asked(SERVERS[0], custom_rules), 45, "the rules are unloaded")
     assert watch.asked(SERVERS[0], '{__name__=~"(prometheus|alertmanager)_config_last_reload_successful"} == 0') == []
 
 
 @contextmanager
 def pending_restart(watch: Watch, units: list[str], before_start: str) -> Iterator[None]:
-    """Make the next run restart the units, which then run a command before they start."""
-    places = [(host, unit, f"/run/systemd/system/{unit}.service.d") for unit in units for host in UNITS[unit]]
-    for host, unit, directory in places:
+    """Make the next run restart the units, with a command that runs before each start."""
+    drop_ins = [(host, unit, f"/run/systemd/system/{unit}.service.d") for unit in units for host in UNITS[unit]]
+    for host, unit, directory in drop_ins:
         command = f"mkdir -p {directory}; cat > {directory}/test.conf; echo '# edited' >> /etc/default/{unit}"
         watch.lab.run(host, command, f"[Service]\nExecStartPre={before_start}\n")
     try:
         yield
     finally:
-        for host, _, directory in places:
+        for host, _, directory in drop_ins:
             watch.lab.run(host, f"rm -r {directory}; systemctl daemon-reload")
 
 
 def moment(watch: Watch, host: str, unit: str, event: str) -> int:
-    """The lab's hosts share one clock."""
+    """Return the monotonic timestamp of a unit event. The lab's hosts share one clock."""
     return int(watch.lab.run(host, f"systemctl show --value -p {event}TimestampMonotonic {unit}"))
 
 
 def test_a_failed_restart_spares_the_other_server(watch: Watch) -> None:
     started = {moment(watch, host, "prometheus", "ActiveEnter") for host in SERVERS}
     with pending_restart(watch, ["prometheus"], "/bin/false"):
-        done = deploy(watch, "prometheus")
+        result = deploy(watch, "prometheus")
         running = [
             host for host in SERVERS if "=running" in watch.lab.run(host, "systemctl show -p SubState prometheus")
         ]
-    assert "may not stop now" in done.stdout, done.stdout
+    assert "may not stop now" in result.stdout, result.stdout
     assert [moment(watch, host, "prometheus", "ActiveEnter") in started for host in running] == [True]
 
 
@@ -129,18 +129,18 @@ def test_members_restart_one_at_a_time_and_a_stopped_one_starts_first(watch: Wat
 
 
 def test_the_holders_of_a_virtual_ip_are_counted(watch: Watch, tmp_path: Path) -> None:
-    """The address is assigned by hand: keepalived does not produce these states on demand."""
+    """The test assigns the address manually, because keepalived cannot produce these states on demand."""
     inventory = tmp_path / "hosts.ini"
     lines = [f"{host} keepalived_address={VIP}/24" for host in SERVERS]
     inventory.write_text("\n".join(["[keepalived]", *lines]), encoding="utf-8")
 
     def expect(holders: int, *alerts: str) -> None:
-        def seen() -> bool:
+        def alerts_match() -> bool:
             assert watch.asked(SERVERS[0], f'address:virtual_ip_holders:count{{address="{VIP}"}} == {holders}')
-            found = watch.asked(SERVERS[0], f'ALERTS{{address="{VIP}"}}')
-            return tuple(one["metric"]["alertname"] for one in found) == alerts
+            series = watch.asked(SERVERS[0], f'ALERTS{{address="{VIP}"}}')
+            return tuple(alert["metric"]["alertname"] for alert in series) == alerts
 
-        eventually(seen, 60, f"{holders} holders", pause=2)
+        eventually(alerts_match, 60, f"{holders} holders", pause=2)
 
     try:
         good(deploy(watch, "node_exporter,prometheus", "-i", str(inventory)))
@@ -156,6 +156,6 @@ def test_the_holders_of_a_virtual_ip_are_counted(watch: Watch, tmp_path: Path) -
 
 
 def test_a_silence_for_an_unknown_service_is_refused(watch: Watch) -> None:
-    done = watch.lab.play(ROOT / "playbooks/silence.yml", "-e", "silence_service=postgres")
-    assert done.returncode != 0
-    assert "did you mean 'postgresql'" in done.stdout + done.stderr
+    result = watch.lab.play(ROOT / "playbooks/silence.yml", "-e", "silence_service=postgres")
+    assert result.returncode != 0
+    assert "did you mean 'postgresql'" in result.stdout + result.stderr

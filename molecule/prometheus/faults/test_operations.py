@@ -14,7 +14,7 @@ HOST = "data-c1"
 
 
 def test_verify_leaves_a_stopped_server_to_its_own_service(watch: Watch) -> None:
-    """Its exporter still responds."""
+    """The server's exporter still responds."""
     watch.lab.run(HOST, "systemctl stop redis-server")
     try:
         good(watch.lab.play(ROOT / "playbooks/verify.yml", "--tags", "prometheus"))
@@ -25,7 +25,7 @@ def test_verify_leaves_a_stopped_server_to_its_own_service(watch: Watch) -> None
 def test_verify_names_who_gives_no_metrics(watch: Watch) -> None:
     watch.lab.run(HOST, "systemctl stop prometheus-node-exporter")
     try:
-        eventually(lambda: watch.asked("watch-a1", "up == 0"), 30, "it is missed")
+        eventually(lambda: watch.asked("watch-a1", "up == 0"), 30, "the target is down")
         verified = watch.lab.play(ROOT / "playbooks/verify.yml", "--tags", "prometheus")
     finally:
         watch.lab.run(HOST, "systemctl start prometheus-node-exporter")
@@ -34,10 +34,10 @@ def test_verify_names_who_gives_no_metrics(watch: Watch) -> None:
 
 
 def test_a_refused_configuration_changes_nothing(watch: Watch) -> None:
-    wrong = '{"prometheus_extra_rules": [{"name": "own", "rules": [{"alert": "X", "expr": "up =="}]}]}'
-    refused = watch.lab.play(ROOT / "playbooks/site.yml", "--tags", "prometheus", "-e", wrong)
-    assert refused.returncode != 0
-    assert "unexpected end of input" in refused.stdout
+    invalid = '{"prometheus_extra_rules": [{"name": "own", "rules": [{"alert": "X", "expr": "up =="}]}]}'
+    result = watch.lab.play(ROOT / "playbooks/site.yml", "--tags", "prometheus", "-e", invalid)
+    assert result.returncode != 0
+    assert "unexpected end of input" in result.stdout
     assert all(watch.asked(server, "up") for server in SERVERS)
     good(watch.lab.play(ROOT / "playbooks/verify.yml", "--tags", "prometheus"))
 
@@ -45,8 +45,8 @@ def test_a_refused_configuration_changes_nothing(watch: Watch) -> None:
 def test_a_verb_silences_its_service_by_whichever_host_answers(watch: Watch) -> None:
     watch.lab.stop(SERVERS[0])
     try:
-        said = good(watch.lab.play(ROOT / "playbooks/upgrade.yml", "--tags", "redis"))
+        output = good(watch.lab.play(ROOT / "playbooks/upgrade.yml", "--tags", "redis"))
     finally:
         watch.lab.start(SERVERS[0])
-    assert "nobody is told of service redis until" in said
-    assert "people are told of service redis again" in said
+    assert "nobody is told of service redis until" in output
+    assert "people are told of service redis again" in output

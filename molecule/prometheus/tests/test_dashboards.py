@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Dashboards of a site that runs, whatever services it has: every panel has figures, and a browser draws them."""
+"""Dashboards of a running site with any set of services: every panel has data, and a browser renders it."""
 
 from __future__ import annotations
 
@@ -13,17 +13,17 @@ from tests.waiting import eventually
 
 
 def test_every_panel_draws_its_figures(lab: RunningLab, tmp_path: Path) -> None:
-    """A rate needs two questions, and a site that was just made has been asked once."""
+    """A rate needs two scrapes, and a newly deployed site has had only one."""
     page = tmp_path / "dashboards.html"
     options = ["-e", f"dashboards_file={page}", "-e", "dashboards_hours=0.25"]
 
-    def all_drawn() -> bool:
-        done = lab.play(ROOT / "playbooks/dashboards.yml", *options)
-        assert done.returncode == 0, done.stdout + done.stderr
+    def all_rendered() -> bool:
+        result = lab.play(ROOT / "playbooks/dashboards.yml", *options)
+        assert result.returncode == 0, result.stdout + result.stderr
         charts = seen(page)["charts"]
         assert len(charts) > 15
         empty = {f"{chart['section']}: {chart['title']}": chart["text"] for chart in charts if chart["coloured"] < 20}
         assert not empty, empty
         return True
 
-    eventually(all_drawn, 120, "figures for every panel")
+    eventually(all_rendered, 120, "every panel has data")

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Grafana beside a Prometheus, where this machine has its package: no registry carries it."""
+"""Grafana on a Prometheus host. Runs only if this machine has the package, which no registry provides."""
 
 from __future__ import annotations
 
@@ -18,22 +18,22 @@ PACKAGES = MIRROR / "vendor"
 
 
 def test_grafana_takes_what_it_is_given(lab: RunningLab, tmp_path: Path) -> None:
-    """The role's own `verify` logs in, and finds all dashboards."""
-    found = sorted(PACKAGES.glob("grafana_*.deb"))
-    if not found:
-        pytest.skip(f"the server Grafana: there is no grafana_*.deb in {PACKAGES}")
+    """The role's `verify` logs in and finds all dashboards."""
+    packages = sorted(PACKAGES.glob("grafana_*.deb"))
+    if not packages:
+        pytest.skip(f"Grafana server: no grafana_*.deb in {PACKAGES}")
     host = lab.group("prometheus")[0]
-    subprocess.run(["docker", "cp", found[-1], f"{lab.containers[host].name}:/root/grafana.deb"], check=True)
+    subprocess.run(["docker", "cp", packages[-1], f"{lab.containers[host].name}:/root/grafana.deb"], check=True)
     lab.run(host, "apt-get install -qy /root/grafana.deb", timeout=300)
-    carried = tmp_path / "hosts.ini"
-    carried.write_text(f"[grafana]\n{host}\n", encoding="utf-8")
-    figures, changes = tmp_path / "figures.json", list[int]()
+    inventory = tmp_path / "hosts.ini"
+    inventory.write_text(f"[grafana]\n{host}\n", encoding="utf-8")
+    statistics, changes = tmp_path / "figures.json", list[int]()
     try:
         for playbook in ("site", "site", "verify"):
-            run = (ROOT / f"playbooks/{playbook}.yml", "-i", str(carried), "--tags", "grafana")
-            done = lab.play(*run, HOLDFAST_FIGURES=str(figures))
-            assert done.returncode == 0, done.stdout + done.stderr
-            changes.append(json.loads(figures.read_text(encoding="utf-8"))["services"]["grafana"]["changed"])
+            run = (ROOT / f"playbooks/{playbook}.yml", "-i", str(inventory), "--tags", "grafana")
+            result = lab.play(*run, HOLDFAST_FIGURES=str(statistics))
+            assert result.returncode == 0, result.stdout + result.stderr
+            changes.append(json.loads(statistics.read_text(encoding="utf-8"))["services"]["grafana"]["changed"])
         assert changes[0] > 0
         assert changes[1:] == [0, 0]
     finally:

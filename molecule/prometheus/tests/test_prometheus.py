@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What a pair of servers looks like: whom it asks, who gets in, what it knows, and whether alerts get through."""
+"""A pair of Prometheus servers: scrape targets, access control, metrics and alert delivery."""
 
 from __future__ import annotations
 
@@ -18,9 +18,9 @@ from tests.waiting import eventually
 
 @pytest.mark.parametrize("server", SERVERS)
 def test_each_server_asks_everybody(watch: Watch, server: str) -> None:
-    asked = {
-        (one["metric"]["job"], one["metric"]["host"]): one["value"][1]
-        for one in watch.asked(server, 'up{job!="probe"}')
+    targets = {
+        (series["metric"]["job"], series["metric"]["host"]): series["value"][1]
+        for series in watch.asked(server, 'up{job!="probe"}')
     }
     parts = ("haproxy", "patroni", "pgbouncer", "server")
     jobs = ("etcd", "redis", *(f"postgresql/{part}" for part in parts))
@@ -28,25 +28,25 @@ def test_each_server_asks_everybody(watch: Watch, server: str) -> None:
     expected |= {(job, host) for job in ("blackbox_exporter", "prometheus") for host in SERVERS}
     expected |= {("alertmanager", host) for host in ALERTMANAGERS}
     expected |= {("node_exporter", host) for host in (*MEMBERS, *ALERTMANAGERS)}
-    assert asked == dict.fromkeys(expected, "1")
+    assert targets == dict.fromkeys(expected, "1")
 
 
 @pytest.mark.parametrize("server", SERVERS)
 def test_everybody_is_asked_from_another_zone(watch: Watch, server: str) -> None:
-    def answers() -> bool:
-        found: dict[tuple[str, str], dict[str, str]] = {}
-        for one in watch.asked(server, "probe_success"):
-            labels = one["metric"]
-            found.setdefault((labels["service"], labels["host"]), {})[labels["instance"]] = one["value"][1]
+    def probes_succeed() -> bool:
+        results: dict[tuple[str, str], dict[str, str]] = {}
+        for series in watch.asked(server, "probe_success"):
+            labels = series["metric"]
+            results.setdefault((labels["service"], labels["host"]), {})[labels["instance"]] = series["value"][1]
         expected = {(service, host) for service in ("etcd", "postgresql", "redis") for host in MEMBERS}
         expected |= {("prometheus", host) for host in SERVERS} | {("alertmanager", host) for host in ALERTMANAGERS}
-        assert found.keys() == expected
-        askers = {name[-2]: f"{watch.lab.address(name)}:9115" for name in SERVERS}
-        for (_, host), said in found.items():
-            assert said == {place: "1" for zone, place in askers.items() if zone != host[-2]}, host
+        assert results.keys() == expected
+        probers = {name[-2]: f"{watch.lab.address(name)}:9115" for name in SERVERS}
+        for (_, host), by_prober in results.items():
+            assert by_prober == {prober: "1" for zone, prober in probers.items() if zone != host[-2]}, host
         return True
 
-    assert eventually(answers, 60, "all answer")
+    assert eventually(probes_succeed, 60, "all probes succeed")
 
 
 def test_the_first_run_started_prometheus_last(watch: Watch) -> None:
@@ -58,7 +58,7 @@ def test_the_first_run_started_prometheus_last(watch: Watch) -> None:
 
 
 def test_rules_fire_when_they_should(watch: Watch) -> None:
-    """The cases of tests/alerts, with the host's own program."""
+    """Run the rule tests in tests/alerts with the host's promtool."""
     packed = io.BytesIO()
     with tarfile.open(fileobj=packed, mode="w:gz") as archive:
         for path in [*ROOT.glob("roles/*/meta/alerts.yml"), *ROOT.glob("tests/alerts/*.yml")]:
@@ -66,14 +66,14 @@ def test_rules_fire_when_they_should(watch: Watch) -> None:
     command = (
         "d=$(mktemp -d); cd $d; base64 -d | tar xz; promtool test rules tests/alerts/*.yml; s=$?; rm -r $d; exit $s"
     )
-    said = watch.lab.run("watch-a1", command, base64.b64encode(packed.getvalue()).decode())
-    assert said.count("SUCCESS") == len(list(ROOT.glob("tests/alerts/*.yml")))
+    output = watch.lab.run("watch-a1", command, base64.b64encode(packed.getvalue()).decode())
+    assert output.count("SUCCESS") == len(list(ROOT.glob("tests/alerts/*.yml")))
 
 
 def test_alerts_get_through(watch: Watch) -> None:
-    """The pager was down until now, and each Alertmanager tries one that was: both may be heard the first time."""
-    told = eventually(lambda: watch.heard("Watchdog"), 150, "the alert that always fires")
-    assert {one["path"] for one in told} == {"/pulse"}
+    """The pager was down until now, and every Alertmanager retries, so the first notification may be duplicated."""
+    notifications = eventually(lambda: watch.heard("Watchdog"), 150, "the Watchdog alert arrives")
+    assert {notification["path"] for notification in notifications} == {"/pulse"}
 
 
 @pytest.mark.parametrize("port", [9090, 9093])
@@ -84,22 +84,22 @@ def test_nobody_gets_in_without_a_password(watch: Watch, port: int) -> None:
 @pytest.mark.parametrize("port", [9100, 9121])
 def test_a_host_tells_only_who_shows_a_certificate(watch: Watch, port: int) -> None:
     url = f"https://{watch.lab.address('data-a1')}:{port}/metrics"
-    own = "/etc/holdfast/pki/prometheus/prometheus"
+    client_cert = "/etc/holdfast/pki/prometheus/prometheus"
     assert "certificate required" in watch.got("watch-a1", url)
-    assert watch.got("watch-a1", url, f"{own}.crt", f"{own}.key").startswith("200 # HELP")
+    assert watch.got("watch-a1", url, f"{client_cert}.crt", f"{client_cert}.key").startswith("200 # HELP")
 
 
 @pytest.mark.parametrize("host", ["watch-a1", "data-a1"])
 def test_what_is_secret_is_its_owners_alone(watch: Watch, host: str) -> None:
     secrets = [watch.lab.secret(f"{name}/{part}") for name, part in (("prometheus", "web"), ("redis", "metrics"))]
     for secret in secrets:
-        found = watch.lab.run(host, f"grep -rlF {secret} /etc || true").split()
-        modes = [watch.lab.run(host, f"stat -c %a {path}").strip() for path in found]
-        assert all(mode.endswith("0") for mode in modes), (found, modes)
-    shown = watch.lab.run(
+        paths = watch.lab.run(host, f"grep -rlF {secret} /etc || true").split()
+        modes = [watch.lab.run(host, f"stat -c %a {path}").strip() for path in paths]
+        assert all(mode.endswith("0") for mode in modes), (paths, modes)
+    exposed = watch.lab.run(
         host, "cat /proc/*/cmdline 2>/dev/null | tr '\\0' ' '; journalctl -q --no-pager -o cat -u 'prom*'"
     )
-    assert not any(secret in shown for secret in secrets)
+    assert not any(secret in exposed for secret in secrets)
 
 
 @pytest.mark.parametrize(
@@ -107,14 +107,14 @@ def test_what_is_secret_is_its_owners_alone(watch: Watch, host: str) -> None:
     [(5432, "postgres", "SELECT 1", "TABLE pg_authid"), (6432, "pgbouncer", "SHOW VERSION", "KILL postgres")],
 )
 def test_only_the_exporter_needs_no_password(watch: Watch, port: int, database: str, may: str, may_not: str) -> None:
-    """It reads figures and does no more; nobody else gets in under its name, on its host or over the network."""
+    """The exporter can only read metrics. Nobody else can log in as its user, locally or over the network."""
 
-    def gets(user: str, query: str, host: str = "/var/run/postgresql") -> bool:
+    def succeeds(user: str, query: str, host: str = "/var/run/postgresql") -> bool:
         login = f"host={host} port={port} user=prometheus dbname={database}"
         command = f"PGPASSWORD=x runuser -u {user} -- psql -XAt '{login}' -c '{query}' >/dev/null 2>&1; echo $?"
         return watch.lab.run("data-a1", command).strip() == "0"
 
-    assert gets("prometheus", may)
-    assert not gets("prometheus", may_not)
-    assert not gets("nobody", may)
-    assert not gets("prometheus", may, watch.lab.address("data-a1"))
+    assert succeeds("prometheus", may)
+    assert not succeeds("prometheus", may_not)
+    assert not succeeds("nobody", may)
+    assert not succeeds("prometheus", may, watch.lab.address("data-a1"))

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What rules and panels ask for is there, whatever services the site has."""
+"""Every series that rules and panels use exists, for any set of services."""
 
 from __future__ import annotations
 
@@ -12,8 +12,8 @@ import pytest
 from molecule.prometheus.conftest import Watch
 from tests.waiting import eventually
 
-#: Series that a site has only now and then: of copies that were proven, a rotation under way, secrets with a lifetime,
-#: and of traces.
+#: Series that exist only at times: for restore-tested backups, a rotation in progress, secrets with a lifetime, and
+#: traces.
 NOT_ALWAYS = {
     "holdfast_copy_proven_seconds",
     "holdfast_rotation_begun_seconds",
@@ -25,12 +25,12 @@ OPTIONAL = re.compile(
     r"node_md_|prometheus_remote_storage_|redis_cluster_|elasticsearch_(ilm|clustersettings)_|rabbitmq_shovel_"
     r"|rabbitmq_detailed_raft_term$"
 )
-#: Alerts about the disk and memory that a lab shares with the machine, and about the pager that did not listen yet.
+#: Alerts about the disk and memory that a lab shares with the machine, and about the pager before it was listening.
 IGNORED = "AlertsUndelivered|Disk.*|ElasticsearchDiskWatermark|HostMemoryLow|OomKill"
 
 
 def named(expression: str) -> set[str]:
-    """The series that an expression names: what is no text, label, function or word of the language."""
+    """Return the metric names in an expression: every word that is not a string, label, function or keyword."""
     labels = r"{[^}]*}|\"[^\"]*\"|\b(by|on|without|ignoring|group_left|group_right)\s*\([^)]*\)"
     bare = re.sub(labels, " ", expression)
     words = re.findall(r"(?<![\w:.])[a-zA-Z_][\w:]*(?!\s*\(|[\w:])", bare)
@@ -53,20 +53,20 @@ def test_every_series_of_rules_and_panels_is_there(watch: Watch) -> None:
     groups = watch.lab.evaluated("lookup('holdfast.platform.alert_rules')")
     dashboards = watch.lab.evaluated("lookup('holdfast.platform.dashboards')")
     expressions = [rule["expr"] for group in groups for rule in group["rules"]]
-    expressions += [panel["query"] for one in dashboards for panel in one["panels"]]
-    wanted = {name for one in expressions for name in named(one) if not OPTIONAL.match(name)} - NOT_ALWAYS
+    expressions += [panel["query"] for item in dashboards for panel in item["panels"]]
+    expected = {name for item in expressions for name in named(item) if not OPTIONAL.match(name)} - NOT_ALWAYS
     if not watch.lab.group("backup_store"):
-        wanted = {name for name in wanted if not name.startswith("holdfast_backup_")}
-    assert len(wanted) > 15
+        expected = {name for name in expected if not name.startswith("holdfast_backup_")}
+    assert len(expected) > 15
 
-    def all_there() -> bool:
-        query = f'group by (__name__) ({{__name__=~"{"|".join(sorted(wanted))}"}})'
-        found = watch.asked(watch.lab.group("prometheus")[0], query)
-        missing = wanted - {one["metric"]["__name__"] for one in found}
+    def all_exist() -> bool:
+        query = f'group by (__name__) ({{__name__=~"{"|".join(sorted(expected))}"}})'
+        result = watch.asked(watch.lab.group("prometheus")[0], query)
+        missing = expected - {item["metric"]["__name__"] for item in result}
         assert not missing, sorted(missing)
         return True
 
-    eventually(all_there, 90, "all series")
+    eventually(all_exist, 90, "all series exist")
 
 
 def test_no_alert_is_firing_or_pending_on_a_healthy_site(watch: Watch) -> None:
@@ -75,7 +75,7 @@ def test_no_alert_is_firing_or_pending_on_a_healthy_site(watch: Watch) -> None:
     def quiet() -> bool:
         assert watch.asked(server, "prometheus_rule_group_last_evaluation_timestamp_seconds == 0") == []
         alerts = watch.asked(server, f'ALERTS{{alertname!~"{IGNORED}"}}')
-        assert [one["metric"]["alertname"] for one in alerts] == ["Watchdog"], alerts
+        assert [item["metric"]["alertname"] for item in alerts] == ["Watchdog"], alerts
         return True
 
     eventually(quiet, 150, "all rules are evaluated, and only Watchdog fires", pause=5)

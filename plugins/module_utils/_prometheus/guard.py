@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The guard of Prometheus and Alertmanager: replicas whose readiness endpoint requires a login."""
+"""Guard for Prometheus and Alertmanager: replicas whose readiness endpoint requires authentication."""
 
 from __future__ import annotations
 
@@ -12,9 +12,9 @@ from ansible_collections.holdfast.platform.plugins.module_utils._cluster.member 
 from ansible_collections.holdfast.platform.plugins.module_utils._cluster.replicas import Adapter
 
 
-def made(given: Mapping[str, Any]) -> Adapter:
-    """Create the adapter from the option `guard`."""
-    return Adapter({name: Ready(url, **given["access"]) for name, url in given["members"].items()})
+def made(options: Mapping[str, Any]) -> Adapter:
+    """Create the adapter from the `guard` option."""
+    return Adapter({name: Ready(url, **options["access"]) for name, url in options["members"].items()})
 
 
 GUARDS = {"prometheus": made}

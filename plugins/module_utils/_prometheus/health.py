@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Does a Prometheus get what it asks for, and do its alerts arrive?"""
+"""Health checks for Prometheus: scrape targets, rule evaluation and alert delivery."""
 
 from __future__ import annotations
 
@@ -10,31 +10,31 @@ from typing import Any
 
 
 def targets(wanted: Mapping[str, Sequence[str]], active: Iterable[Mapping[str, Any]]) -> list[str]:
-    """Say who gives no metrics.
+    """Report scrape targets that are missing or down.
 
-    wanted: the hosts of each job. active: `activeTargets` of /api/v1/targets; those of other jobs count as well.
+    wanted: the expected hosts by job. active: `activeTargets` of /api/v1/targets; other jobs are checked too.
     """
-    found = {}
+    by_job_and_host = {}
     for target in active:
         labels = target["labels"]
-        found[labels["job"], labels.get("host", labels.get("instance", ""))] = target
+        by_job_and_host[labels["job"], labels.get("host", labels.get("instance", ""))] = target
     problems = [
-        f"{job} on {host} is not asked for metrics"
+        f"{job} on {host} is not a scrape target"
         for job, hosts in sorted(wanted.items())
         for host in sorted(hosts)
-        if (job, host) not in found
+        if (job, host) not in by_job_and_host
     ]
-    for (job, host), target in sorted(found.items()):
+    for (job, host), target in sorted(by_job_and_host.items()):
         if target["health"] != "up":
-            reason = target.get("lastError") or "it was not asked yet"
-            problems.append(f"{job} on {host} gives no metrics: {reason}")
+            reason = target.get("lastError") or "not scraped yet"
+            problems.append(f"{job} on {host} is not returning metrics: {reason}")
     return problems
 
 
 def rules(groups: Iterable[Mapping[str, Any]]) -> list[str]:
-    """Say which rules can't be evaluated. groups: those of /api/v1/rules."""
+    """Report rules that fail to evaluate. groups: the rule groups from /api/v1/rules."""
     return [
-        f"the rule {rule['name']} can't be evaluated: {rule.get('lastError') or 'no reason given'}"
+        f"rule {rule['name']} failed to evaluate: {rule.get('lastError') or 'no reason given'}"
         for group in groups
         for rule in group["rules"]
         if rule["health"] == "err"
@@ -42,7 +42,7 @@ def rules(groups: Iterable[Mapping[str, Any]]) -> list[str]:
 
 
 def arrived(url: str, alerts: Iterable[Mapping[str, Any]]) -> list[str]:
-    """Say whether the alert that always fires is missing at an Alertmanager. alerts: those of /api/v2/alerts."""
+    """Report an Alertmanager that lacks the always-firing Watchdog alert. alerts: the result of /api/v2/alerts."""
     if any(alert["labels"].get("alertname") == "Watchdog" for alert in alerts):
         return []
-    return [f"{url} does not have the alert Watchdog, which always fires: alerts do not arrive there"]
+    return [f"{url} does not have the always-firing Watchdog alert: alerts are not reaching this Alertmanager"]

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Silences of an Alertmanager: which are there, and what a new one looks like."""
+"""Find and build Alertmanager silences."""
 
 from __future__ import annotations
 
@@ -14,15 +14,15 @@ _UNITS = {"m": "minutes", "h": "hours", "d": "days"}
 
 
 def end(duration: str, now: datetime) -> datetime:
-    """Return when a silence of 30m, 2h or 1d is over. Raises ValueError that says what would be right."""
+    """Return the expiry time for a duration such as 30m, 2h or 1d. Raises ValueError with the expected format."""
     match = re.fullmatch(r"([1-9][0-9]{0,4})([mhd])", duration)
     if match is None:
-        raise ValueError(f"'{duration}' is not how long; write a number and one of m, h, d, such as 2h")
+        raise ValueError(f"'{duration}' is not a valid duration; use a number followed by m, h or d, such as 2h")
     return now + timedelta(**{_UNITS[match[2]]: int(match[1])})
 
 
 def matchers(labels: Mapping[str, Sequence[str]]) -> list[dict[str, Any]]:
-    """Return what tells which alerts are meant, as the API has it. labels: the values of each; any of them will do."""
+    """Return the label matchers in API format. labels: the values of each label, any of which matches."""
     return [
         {
             "name": name,
@@ -35,24 +35,24 @@ def matchers(labels: Mapping[str, Sequence[str]]) -> list[dict[str, Any]]:
 
 
 def same(silences: Iterable[Mapping[str, Any]], labels: Mapping[str, Sequence[str]]) -> list[Mapping[str, Any]]:
-    """Return the silences in force that are about exactly these labels. silences: those of /api/v2/silences."""
-    wanted = {(m["name"], m["value"], True, m["isRegex"]) for m in matchers(labels)}
+    """Return the unexpired silences with exactly these labels. silences: the result of /api/v2/silences."""
+    expected = {(m["name"], m["value"], True, m["isRegex"]) for m in matchers(labels)}
     return [
-        one
-        for one in silences
-        if one["status"]["state"] != "expired"
-        and {(m["name"], m["value"], m.get("isEqual", True), m["isRegex"]) for m in one["matchers"]} == wanted
+        silence
+        for silence in silences
+        if silence["status"]["state"] != "expired"
+        and {(m["name"], m["value"], m.get("isEqual", True), m["isRegex"]) for m in silence["matchers"]} == expected
     ]
 
 
 def lasts(silence: Mapping[str, Any], until: datetime) -> bool:
-    """Tell whether a silence goes on until then."""
-    ends = re.sub(r"\.\d+", "", silence["endsAt"]).replace("Z", "+00:00")  # Python 3.9 reads no nanoseconds
-    return datetime.fromisoformat(ends) >= until.replace(microsecond=0)
+    """Return whether a silence lasts until at least the specified time."""
+    ends_at = re.sub(r"\.\d+", "", silence["endsAt"]).replace("Z", "+00:00")  # Python 3.9 cannot parse nanoseconds
+    return datetime.fromisoformat(ends_at) >= until.replace(microsecond=0)
 
 
 def new(labels: Mapping[str, Sequence[str]], until: datetime, author: str, reason: str) -> dict[str, Any]:
-    """Return a silence from now on, as the API takes it."""
+    """Return the API request body for a silence that starts now."""
     return {
         "matchers": matchers(labels),
         "startsAt": datetime.now(timezone.utc).isoformat(),

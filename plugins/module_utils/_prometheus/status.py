@@ -13,7 +13,7 @@ from ansible_collections.holdfast.platform.plugins.module_utils._status.report i
 
 
 def report(guard: Mapping[str, Any], service: str) -> Report:
-    """Ask for readiness, and an Alertmanager for its unsilenced alerts. Raises AbsentError or FailedError."""
+    """Check readiness and, for Alertmanager, list unsilenced alerts. Raises AbsentError or FailedError."""
     access, url = guard["access"], guard["members"][guard["name"]]
     if reason := member.ask(member.Ready(url, **access)):
         return down(reason)
@@ -23,15 +23,15 @@ def report(guard: Mapping[str, Any], service: str) -> Report:
     client = rest.Client([base], ca_path=access["ca"], username=access["user"], password=access["password"])
     alerts = [
         {
-            "id": one["fingerprint"],
-            "name": one["labels"].get("alertname", ""),
-            **{label: one["labels"].get(label, "") for label in ("severity", "service", "host")},
-            "summary": one["annotations"].get("summary", ""),
-            "since": one["startsAt"],
+            "id": alert["fingerprint"],
+            "name": alert["labels"].get("alertname", ""),
+            **{label: alert["labels"].get(label, "") for label in ("severity", "service", "host")},
+            "summary": alert["annotations"].get("summary", ""),
+            "since": alert["startsAt"],
         }
-        for one in client.request(base, "/api/v2/alerts?silenced=false&inhibited=false")
+        for alert in client.request(base, "/api/v2/alerts?silenced=false&inhibited=false")
     ]
-    return Report(alerts=[one for one in alerts if one["severity"] != "none"])  # the watchdog always fires
+    return Report(alerts=[alert for alert in alerts if alert["severity"] != "none"])  # the watchdog always fires
 
 
 STATUS = {"prometheus": report}

@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Dashboards: the panels that services bring, as one page and for Grafana."""
+"""Render the services' dashboard panels as an HTML page or for Grafana."""
 
 from __future__ import annotations

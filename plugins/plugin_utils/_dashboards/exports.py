@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Prepare dashboards that Grafana exported for provisioning from files."""
+"""Prepare dashboards exported from Grafana for file provisioning."""
 
 from __future__ import annotations
 
@@ -14,11 +14,11 @@ from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems i
 
 
 def files(documents: Iterable[Mapping[str, Any]], directory: str, datasource: str) -> dict[str, str]:
-    """Return the dashboards' JSON by path on the host. documents: {file, content} each; datasource: Prometheus's uid.
+    """Return dashboard JSON by path on the host. documents: {file, content} each; datasource: the Prometheus UID.
 
-    :raises InvalidError: a file is no dashboard, needs an unknown input, or repeats a uid or title.
+    :raises InvalidError: a file is not a dashboard, needs an unknown input, or has a duplicate UID or title.
     """
-    made: dict[str, str] = {}
+    result: dict[str, str] = {}
     seen: dict[tuple[str, str], str] = {}
     for document in documents:
         file = document["file"]
@@ -27,8 +27,8 @@ def files(documents: Iterable[Mapping[str, Any]], directory: str, datasource: st
             if other := seen.get((key, str(dashboard[key]))):
                 raise InvalidError([Problem(file, key, dashboard[key], f"also used in {other}", "make it unique")])
             seen[key, str(dashboard[key])] = file
-        made[target(file, directory, ".json", made)] = f"{json.dumps(dashboard, indent=1)}\n"
-    return made
+        result[target(file, directory, ".json", result)] = f"{json.dumps(dashboard, indent=1)}\n"
+    return result
 
 
 def _dashboard(content: Any, file: str, datasource: str) -> dict[str, Any]:
@@ -37,16 +37,16 @@ def _dashboard(content: Any, file: str, datasource: str) -> dict[str, Any]:
     if not isinstance(content, Mapping) or not content.get("title") or not {"panels", "rows"} & content.keys():
         fix = "export it from Grafana as JSON in the classic model, which has title and panels"
         raise InvalidError([Problem(file, "", None, "not a dashboard", fix)])
-    # `id` is a row of the database that it came from.
+    # `id` is a row ID in the database of the exporting instance.
     text = json.dumps({key: value for key, value in content.items() if key not in ("id", "__inputs")})
-    # Grafana asks for these when a person imports the file, but does not resolve them when it provisions one.
-    for number, wanted in enumerate(content.get("__inputs") or ()):
-        given = wanted if isinstance(wanted, Mapping) else {}
-        value = datasource if given.get("pluginId") == "prometheus" else given.get("value")
-        placeholder = f"${{{given.get('name')}}}"
+    # Grafana prompts for these inputs on a manual import, but does not resolve them during provisioning.
+    for number, entry in enumerate(content.get("__inputs") or ()):
+        spec = entry if isinstance(entry, Mapping) else {}
+        value = datasource if spec.get("pluginId") == "prometheus" else spec.get("value")
+        placeholder = f"${{{spec.get('name')}}}"
         if value is None and placeholder in text:
             fix = f"replace {placeholder} in the file with the uid of your data source"
-            raise InvalidError([Problem(file, f"__inputs[{number}]", given.get("name"), "has no value here", fix)])
+            raise InvalidError([Problem(file, f"__inputs[{number}]", spec.get("name"), "has no value here", fix)])
         text = text.replace(placeholder, json.dumps(str(value))[1:-1])
     dashboard: dict[str, Any] = json.loads(text)
     return dashboard

@@ -1,9 +1,9 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The dashboards as Grafana reads them.
+"""Convert dashboards to Grafana's JSON model.
 
-Source: grafana.com/docs, "Dashboard JSON model". The package grafana-foundation-sdk has the same as classes.
+Source: grafana.com/docs, "Dashboard JSON model". The grafana-foundation-sdk package defines the same model as classes.
 """
 
 from __future__ import annotations
@@ -11,29 +11,29 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
-#: What Grafana calls our units.
+#: Grafana's unit IDs for our units.
 UNITS = {"count": "short", "rate": "cps", "share": "percentunit", "bytes": "bytes", "bytes/s": "binBps", "seconds": "s"}
-#: The data source that the reader has chosen: each Prometheus has all figures by itself.
+#: The data source that the user selected. Each Prometheus server has a full set of metrics.
 SOURCE = {"type": "prometheus", "uid": "${source}"}
 TAG = "holdfast"
-#: Of the 24 columns that a dashboard has.
+#: Panel size in grid units. A dashboard is 24 columns wide.
 WIDTH, HEIGHT = 8, 8
 
 
-def dashboard(given: Mapping[str, Any]) -> dict[str, Any]:
-    """Return a dashboard of `panels.dashboards` as Grafana's own document."""
+def dashboard(definition: Mapping[str, Any]) -> dict[str, Any]:
+    """Convert a dashboard from `panels.dashboards` to Grafana's JSON model."""
     return {
-        "uid": f"{TAG}-{given['name']}",
-        "title": given["title"],
+        "uid": f"{TAG}-{definition['name']}",
+        "title": definition["title"],
         "tags": [TAG],
         "editable": False,
-        "graphTooltip": 1,  # one cross in all charts
+        "graphTooltip": 1,  # shared crosshair
         "time": {"from": "now-6h", "to": "now"},
         "refresh": "1m",
         "schemaVersion": 39,
         "links": [{"type": "dashboards", "tags": [TAG], "asDropdown": False, "includeVars": True, "keepTime": True}],
         "templating": {"list": [_source(), _zone()]},
-        "panels": [_panel(panel, number) for number, panel in enumerate(given["panels"])],
+        "panels": [_panel(panel, number) for number, panel in enumerate(definition["panels"])],
     }
 
 
@@ -48,7 +48,7 @@ def _zone() -> dict[str, Any]:
         "label": "Zone",
         "datasource": SOURCE,
         "query": {"query": "label_values(up, zone)", "refId": "zone"},
-        "refresh": 1,  # when the dashboard is opened
+        "refresh": 1,  # on dashboard load
         "sort": 1,
         "multi": True,
         "includeAll": True,

@@ -1,10 +1,10 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The writer of grafana.ini.
+"""Render grafana.ini.
 
-Grafana reads # and ; as the start of a comment unless the value is in triple quotes. No message shows a value, because
-any may be a password.
+Grafana treats # and ; as the start of a comment unless the value is in triple quotes. Error messages never include a
+value, because it could be a password.
 """
 
 from __future__ import annotations
@@ -23,7 +23,7 @@ _NEEDS_QUOTES = re.compile(r'[#;]|^\s|\s$|\\$|^`|^"""')
 
 
 def text(defaults: Mapping[str, Mapping[str, Any]], settings: Mapping[str, Any]) -> str:
-    """Return the file, with `grafana_settings` merged over the role's defaults.
+    """Return the file content, with `grafana_settings` merged over the role's defaults.
 
     :raises InvalidError: a setting cannot be written.
     """
@@ -31,10 +31,10 @@ def text(defaults: Mapping[str, Mapping[str, Any]], settings: Mapping[str, Any])
     for section in {**defaults, **settings}:
         if section in GLOBAL:
             continue
-        given = settings.get(section)
-        if not _NAME.fullmatch(str(section)) or not (given is None or isinstance(given, Mapping)):
+        overrides = settings.get(section)
+        if not _NAME.fullmatch(str(section)) or not (overrides is None or isinstance(overrides, Mapping)):
             raise _refusal(section, "not a section", "put settings under their section, as in smtp: {enabled: true}")
-        merged = {**defaults.get(section, {}), **(given or {})}
+        merged = {**defaults.get(section, {}), **(overrides or {})}
         lines += ["", f"[{section}]", *(_line(name, value, f"{section}.{name}") for name, value in merged.items())]
     return "\n".join(lines)
 
@@ -48,14 +48,14 @@ def _line(name: Any, value: Any, key: str) -> str:
             raise _refusal(
                 key, "an item has a comma or a space", "write the value as one string, as Grafana expects it"
             )
-        written = ",".join(items)
+        rendered = ",".join(items)
     else:
-        written = _scalar(value, key).rstrip("\n")  # YAML's > and | end with a newline
-    if _QUOTED.fullmatch(written):
-        return f"{name} = {written}"
-    if re.search(r"[\r\n\0]", written):
+        rendered = _scalar(value, key).rstrip("\n")  # YAML's > and | end with a newline
+    if _QUOTED.fullmatch(rendered):
+        return f"{name} = {rendered}"
+    if re.search(r"[\r\n\0]", rendered):
         raise _refusal(key, "has a line break", "write the value on one line")
-    return f'{name} = """{written}"""' if _NEEDS_QUOTES.search(written) else f"{name} = {written}"
+    return f'{name} = """{rendered}"""' if _NEEDS_QUOTES.search(rendered) else f"{name} = {rendered}"
 
 
 def _scalar(value: Any, key: str) -> str:

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Prometheus rules: plain rule files, PrometheusRule objects, runbook links and the virtual IPs to expect."""
+"""Prometheus rules: plain rule files, PrometheusRule objects, runbook links and expected virtual IPs."""
 
 from __future__ import annotations
 
@@ -24,9 +24,14 @@ RUNBOOK = "https://example.org/holdfast/platform/docs/operations/alerts.md"
 def groups(file: Path) -> list[Group]:
     """Return the rule groups of all documents in a file.
 
-    :raises InvalidError: it is neither a rule file nor made of PrometheusRule objects.
+    :raises InvalidError: the file contains neither rule groups nor PrometheusRule objects.
     """
-    return [group for document in documents.parse(file) for found in _lists(document, str(file)) for group in found]
+    return [
+        group
+        for document in documents.parse(file)
+        for group_list in _lists(document, str(file))
+        for group in group_list
+    ]
 
 
 def _lists(document: Any, file: str) -> Iterator[list[Group]]:
@@ -38,44 +43,44 @@ def _lists(document: Any, file: str) -> Iterator[list[Group]]:
         return
     holder = document.get("spec") if kind == "PrometheusRule" else document
     if not isinstance(holder, dict) or "groups" not in holder:
-        fix = "give a Prometheus rule file or a PrometheusRule object"
+        fix = "provide a Prometheus rule file or a PrometheusRule object"
         raise InvalidError([Problem(file, "groups", None, "missing", fix)])
-    found = holder["groups"] or []
-    if not isinstance(found, list) or not all(isinstance(group, dict) and "name" in group for group in found):
+    group_list = holder["groups"] or []
+    if not isinstance(group_list, list) or not all(isinstance(group, dict) and "name" in group for group in group_list):
         raise InvalidError([Problem(file, "groups", None, "not a list of groups", "give each group a name and rules")])
-    yield found
+    yield group_list
 
 
 def files(texts: Iterable[Mapping[str, str]], directory: str) -> dict[str, str]:
     """Return the content of rule files by their path on the host. texts: {file, content} each.
 
-    Each source gets files of its own, because a group's name only has to be unique within a file.
+    Each source gets separate files, because group names only have to be unique within a file.
 
-    :raises InvalidError: one is no rule file.
+    :raises InvalidError: a source is not a rule file.
     """
-    made: dict[str, str] = {}
+    result: dict[str, str] = {}
     for text in texts:
         parsed = documents.parse(Path(text["file"]))
-        lists = [found for document in parsed for found in _lists(document, text["file"]) if found]
+        lists = [group_list for document in parsed for group_list in _lists(document, text["file"]) if group_list]
         # A plain file is copied: parsing and dumping it would turn a label `page: yes` into `true`.
         plain = len(parsed) == 1 and "kind" not in parsed[0]
-        for found in lists:
-            content = text["content"] if plain else yaml.safe_dump({"groups": found}, sort_keys=False)
-            made[target(text["file"], directory, ".yml", made)] = content
-    return made
+        for group_list in lists:
+            content = text["content"] if plain else yaml.safe_dump({"groups": group_list}, sort_keys=False)
+            result[target(text["file"], directory, ".yml", result)] = content
+    return result
 
 
-def relinked(given: Iterable[Group], url: str) -> list[Group]:
-    """Point the links to the collection's runbook at another page; remove them if `url` is empty."""
+def relinked(rule_groups: Iterable[Group], url: str) -> list[Group]:
+    """Point the collection's runbook links to `url`, or remove them if `url` is empty."""
 
-    def rule(one: Mapping[str, Any]) -> Mapping[str, Any]:
-        annotations = dict(one.get("annotations") or {})
+    def relink(original: Mapping[str, Any]) -> Mapping[str, Any]:
+        annotations = dict(original.get("annotations") or {})
         page, _, section = str(annotations.pop("runbook_url", "")).partition("#")
         if page != RUNBOOK:
-            return one
-        return {**one, "annotations": annotations | ({"runbook_url": f"{url}#{section}"} if url else {})}
+            return original
+        return {**original, "annotations": annotations | ({"runbook_url": f"{url}#{section}"} if url else {})}
 
-    return [{**group, "rules": [rule(one) for one in group.get("rules") or ()]} for group in given]
+    return [{**group, "rules": [relink(original) for original in group.get("rules") or ()]} for group in rule_groups]
 
 
 def virtual_ips(addresses: Mapping[str, Any], instances: Mapping[str, Any]) -> list[Group]:
@@ -85,7 +90,11 @@ def virtual_ips(addresses: Mapping[str, Any], instances: Mapping[str, Any]) -> l
     series exist even when all of these hosts are down.
     """
     pairs = list(addresses.items())
-    pairs += [(host, one.get("address")) for host, given in instances.items() for one in given.values()]
+    pairs += [
+        (host, instance.get("address"))
+        for host, host_instances in instances.items()
+        for instance in host_instances.values()
+    ]
     rules = [
         {"record": "holdfast_virtual_ip_info", "expr": "vector(1)", "labels": {"address": address, "host": host}}
         for host, address in sorted({(host, str(address).partition("/")[0]) for host, address in pairs if address})

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Check that a silence names hosts, zones and services of the site."""
+"""Check that a silence refers to hosts, zones and services of the site."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems i
 
 
 def unknown(labels: Mapping[str, Sequence[str]], known: Mapping[str, Collection[str]]) -> list[Problem]:
-    """Report each value that the site does not have. Both mappings go by label: host, zone and service."""
+    """Report each value that is not part of the site. Both mappings are keyed by label: host, zone and service."""
     return [
         Problem("the command line", f"silence_{label}", value, f"the site has no such {label}", nearest(value, names))
         for label, names in known.items()

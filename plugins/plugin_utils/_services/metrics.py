@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What there is to scrape at a site, and the rules for alerts that its services bring."""
+"""Scrape targets and alerting rules of a site's services."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from urllib.parse import parse_qs
 from ansible_collections.holdfast.platform.plugins.plugin_utils._monitoring.rules import Group, groups
 from ansible_collections.holdfast.platform.plugins.plugin_utils._services.catalogue import Catalogue, Service
 
-#: Rule files beside the descriptor.
+#: Rule files, next to the descriptor.
 RULES = ("meta/alerts.yml", "meta/alerts.yaml")
 
 
@@ -22,16 +22,16 @@ def jobs(
     hosts: Callable[[str], Sequence[Mapping[str, str]]],
     overrides: Mapping[str, Mapping[str, int]],
 ) -> list[dict[str, Any]]:
-    """Return what to scrape: an entry for each endpoint of each service, with the service's hosts.
+    """Return the scrape jobs: one for each endpoint of each service, with the service's hosts.
 
-    hosts: gives those of a service. An entry without hosts is left out. `secret` is the login's path, `owner/name`.
+    hosts: returns a service's hosts. Jobs without hosts are omitted. `secret` is the credential's path, `owner/name`.
     """
-    found = []
+    result = []
     for service in services:
         members = list(hosts(service.name)) if service.metrics else []
         for endpoint in service.metrics if members else ():
             path, _, query = endpoint.path.partition("?")
-            found.append(
+            result.append(
                 {
                     "job": f"{service.name}/{endpoint.name}" if endpoint.name else service.name,
                     "service": service.name,
@@ -46,13 +46,13 @@ def jobs(
                     "hosts": members,
                 }
             )
-    return found
+    return result
 
 
 def rules(services: Iterable[Service]) -> list[Group]:
-    """Return the groups of rules that the services bring.
+    """Return the rule groups that the services define.
 
-    :raises InvalidError: a file is no rule file.
+    :raises InvalidError: a file is not a rule file.
     """
     files = [service.directory / name for service in services for name in RULES]
     return [group for file in files if file.is_file() for group in groups(file)]

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Who is asked from outside whether it serves, how, and by whom."""
+"""Blackbox probes: their targets, types and probers."""
 
 from __future__ import annotations
 
@@ -19,45 +19,45 @@ def probes(
     hosts: Callable[[str], Sequence[Host]],
     overrides: Mapping[str, Mapping[str, int]],
 ) -> list[dict[str, Any]]:
-    """Return an entry for each member that others can ask, with the hosts that ask it.
+    """Return an entry for each member that can be probed, with its probers.
 
-    hosts: gives those of a service. Who asks is in another zone, if there is such a one. Nothing where nobody asks.
+    hosts: returns a service's hosts. Probers in other zones are preferred. Without any prober, the result is empty.
     """
     placed = list(services)
-    askers = [
+    probers = [
         (host["zone"], place(host, catalogue.port(service.name, service.probes, overrides)))
         for service in placed
         if service.probes
         for host in hosts(service.name)
     ]
-    found = []
+    result = []
     for service in placed:
-        if service.entrance is None or not askers:
+        if service.entrance is None or not probers:
             continue
         port = catalogue.port(service.name, service.entrance.port, overrides)
         for host in hosts(service.name):
-            target, elsewhere = place(host, port), [asker for zone, asker in askers if zone != host["zone"]]
-            found.append(
+            target, other_zones = place(host, port), [prober for zone, prober in probers if zone != host["zone"]]
+            result.append(
                 {
                     "service": service.name,
                     "host": host["name"],
                     "zone": host["zone"],
                     "target": f"https://{target}{service.probe.path}" if service.probe else target,
                     "way": way(service, service.entrance.port),
-                    "askers": elsewhere or [asker for _, asker in askers],
+                    "askers": other_zones or [prober for _, prober in probers],
                 }
             )
-    return found
+    return result
 
 
 def way(service: Service, port: str) -> str:
-    """Return how a port is asked: http or tls, http_foreign where another CA than the site's vouches for it, or tcp."""
-    own = any(port in certificate.ports for certificate in service.certificates)
+    """Return a port's probe type: http, tls, tcp, or http_foreign if the site CA did not sign its certificate."""
+    site_signed = any(port in certificate.ports for certificate in service.certificates)
     if service.probe:
-        return "http" if own else "http_foreign"
-    return "tls" if own else "tcp"
+        return "http" if site_signed else "http_foreign"
+    return "tls" if site_signed else "tcp"
 
 
 def place(host: Host, port: int) -> str:
-    """Return address and port as a URL has them."""
+    """Return address:port in URL syntax."""
     return f"[{host['address']}]:{port}" if ":" in host["address"] else f"{host['address']}:{port}"

@@ -1,7 +1,7 @@
 ---
-# Tells the Alertmanagers what is expected, or that it is over, from whichever of their hosts answers. `run_once` would end the run when one does not,
-# whatever `ignore_unreachable` says.
-- name: Tell the Alertmanagers
+# Creates or expires a silence from the first reachable Alertmanager host. With `run_once`, an unreachable host would abort the run,
+# regardless of `ignore_unreachable`.
+- name: Create or expire the Alertmanager silence
   holdfast.platform.silence:
     state: "{{ silenced_state | default('present', true) }}"
     labels: "{{ silenced_labels }}"
@@ -20,7 +20,7 @@
   any_errors_fatal: false
   register: __common_told
 
-- name: Say what was done
+- name: Report the silence result
   ansible.builtin.debug:
     msg: "{{ __common_told.results[-1].msg }}"
   when: __common_told.results | default([]) | rejectattr('skipped', 'defined') | length > 0

@@ -7,7 +7,7 @@ groups:
         for: 5m
         labels: {severity: critical, service: alertmanager}
         annotations:
-          summary: "Alerts don't reach people by {{ $labels.integration }}: {{ $labels.host }} can't deliver them"
+          summary: "Alertmanager on {{ $labels.host }} cannot deliver notifications via {{ $labels.integration }}"
           runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#alertsundelivered
 
   - name: holdfast/alertmanager/slow

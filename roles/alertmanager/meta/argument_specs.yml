@@ -1,11 +1,11 @@
 ---
 argument_specs:
   main:
-    short_description: Tell people what is wrong
+    short_description: Deploy Alertmanager to send alert notifications
     description: The variables of defaults/main.yml, with their types.
     options:
       alertmanager_members:
-        description: Hosts that run an Alertmanager, with name, address, zone and fqdn each. By default the group alertmanager.
+        description: Hosts that run Alertmanager, each with name, address, zone and fqdn. Defaults to the alertmanager group.
         type: list
         elements: dict
       alertmanager_port:
@@ -13,17 +13,17 @@ argument_specs:
         type: int
         default: 9093
       alertmanager_cluster_port:
-        description: Port by which the members talk to each other.
+        description: Port for cluster traffic between the members.
         type: int
         default: 9094
       alertmanager_receivers:
-        description: Receivers, as Alertmanager writes them. The first one gets what no route sends elsewhere; without any,
-          alerts stand on the page of Prometheus alone.
+        description: Receivers, in Alertmanager's format. The first is the default receiver. Without any, alerts appear only
+          in the Prometheus web UI.
         type: list
         elements: dict
         default: []
       alertmanager_routes:
-        description: Routes to other receivers, as Alertmanager writes them; the first that fits counts.
+        description: Routes to other receivers, in Alertmanager's format. The first matching route applies.
         type: list
         elements: dict
         default: []
@@ -44,39 +44,39 @@ argument_specs:
         elements: str
         default: []
       alertmanager_heartbeat:
-        description: Receiver that is told every minute or two that alerts get through. One that calls a person when this
-          stops watches the watchers.
+        description: Receiver that gets the Watchdog alert every minute or two. Use a dead man's switch that pages you when
+          the alert stops arriving.
         type: str
         default: ''
       alertmanager_group_by:
-        description: Labels of alerts that are told together when they are the same.
+        description: Labels to group alerts by.
         type: list
         elements: str
         default:
           - alertname
           - zone
       alertmanager_group_wait:
-        description: How long a first alert waits for others of its group.
+        description: How long to wait for more alerts before a group's first notification.
         type: str
         default: 15s
       alertmanager_group_interval:
-        description: How long news of a group wait after it was told.
+        description: How long to wait after a notification before sending an update for the group.
         type: str
         default: 5m
       alertmanager_repeat_interval:
-        description: After what time a group without news is told again.
+        description: How long to wait before repeating the notification for an unchanged group.
         type: str
         default: 4h
       alertmanager_inhibit_rules:
-        description: Alerts that silence others, as Alertmanager writes them, beside ours.
+        description: Additional inhibition rules, in Alertmanager's format.
         type: list
         elements: dict
         default: []
       alertmanager_global:
-        description: Further keys of the section global, such as smtp_smarthost.
+        description: Additional keys for the global section, such as smtp_smarthost.
         type: dict
         default: {}
   verify:
-    short_description: Check whether all members know each other
-    description: Reads only. Takes the variables of the entry point main.
+    short_description: Check that all members have joined the cluster
+    description: Read-only. Uses the variables of the main entry point.
     options: {}

@@ -1,19 +1,19 @@
 ---
 title: Alertmanager
 panels:
-  - title: Messages that did not get through
-    shows: Within 5 minutes. Over 0, people are not told. The log of the member says why.
+  - title: Failed notifications
+    shows: Failures in the last 5 minutes. Above 0, receivers are not being notified. The member's log has the reason.
     unit: count
     query: sum by (host) (increase(alertmanager_notifications_failed_total{zone=~"$zone"}[5m]))
-  - title: Messages
-    shows: What was sent within 5 minutes, to people and programs. Each member sends what the others have not.
+  - title: Notifications sent
+    shows: Notifications to all receivers in the last 5 minutes. Each member sends only those that the others have not sent.
     unit: count
     query: sum by (host) (increase(alertmanager_notifications_total{zone=~"$zone"}[5m]))
-  - title: Alerts
-    shows: What each member holds. They hold the same, or a Prometheus does not reach one of them.
+  - title: Active alerts
+    shows: Alerts on each member. If the counts differ, a Prometheus server cannot reach one of the members.
     unit: count
     query: sum by (host) (alertmanager_alerts{state="active",zone=~"$zone"})
-  - title: Members that a member sees
-    shows: Fewer than there are, and an alert may be told twice.
+  - title: Cluster size per member
+    shows: If a member sees fewer members than exist, notifications may be duplicated.
     unit: count
     query: max by (host) (alertmanager_cluster_members{zone=~"$zone"})

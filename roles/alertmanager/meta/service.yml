@@ -1,5 +1,5 @@
 ---
-# What the rest of the house knows of the Alertmanagers.
+# Service descriptor for Alertmanager.
 tier: ops
 kind: replicated
 after: [base]
@@ -10,7 +10,7 @@ flows:
   - {from: [admin, alertmanager, kong, nginx], to: web}
   - {from: alertmanager, to: cluster}
 secrets:
-  web: {length: 32, rotation: alternate}       # what people, and Prometheus, log in with
+  web: {length: 32, rotation: alternate}       # password for users and Prometheus
 certificates:
   alertmanager: {owner: prometheus, usage: [server, client], names: [alertmanager], ports: [web, cluster]}
 metrics: {port: web, login: {user: admin, secret: web}}

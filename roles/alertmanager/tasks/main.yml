@@ -9,7 +9,7 @@
   holdfast.platform.packages:
     names: "{{ __alertmanager_packages }}"
 
-# Read anew for each connection, but for those whom members trust among themselves.
+# Certificates are reloaded for each connection. Only a change to the CAs that cluster peers trust requires a restart.
 - name: Issue the certificates
   holdfast.platform.certificate:
     service: alertmanager
@@ -24,7 +24,7 @@
       - [amtool, check-config, /etc/prometheus/alertmanager.yml]
   register: __alertmanager_bundle
 
-# New and stopped members start first: the others may only restart while these serve.
+# Start new and stopped members first: the others may only restart while these are serving.
 - name: Check whether Alertmanager is running
   holdfast.platform.member:
     service: alertmanager

@@ -1,8 +1,8 @@
 ---
-- name: Ask whether all members know each other
+- name: Check that all members have joined the cluster
   holdfast.platform.host_health:
     units: ["{{ __alertmanager_unit }}"]
     checks:
       - argv: [amtool, "--http.config.file=/etc/holdfast/alertmanager/client.yml", "--alertmanager.url={{ __alertmanager_url }}", -o, json, cluster, show]
         expect: "{{ __alertmanager_all }}"
-        says: the Alertmanagers don't all know each other
+        says: the Alertmanager cluster is missing members

@@ -14,21 +14,21 @@ __alertmanager_options:
   - "--cluster.listen-address={{ __alertmanager_self.address }}:{{ alertmanager_cluster_port }}"
   - --cluster.tls-config=/etc/holdfast/alertmanager/cluster.yml
 
-# What a member says that knows all others: each address, in any order.
+# Matches a cluster status that lists every member's address, in any order.
 __alertmanager_all: >-
   {{ '(?=.*"' ~ (alertmanager_members | map(attribute='address') | map('regex_escape') | join(':[0-9]+")(?=.*"')) ~ ':[0-9]+")' }}
 
-# What people and programs log in with. The name alternates with the password, so that both are good in the middle of a rotation.
+# Credentials for users and applications. The user name alternates with each password, so that both logins work during a rotation.
 __alertmanager_user: "{{ lookup('holdfast.platform.user', 'alertmanager/web', 'admin') }}"
 __alertmanager_password: "{{ lookup('holdfast.platform.secret', 'alertmanager/web') }}"
 
-# What Prometheus and its Alertmanagers have in common: who may log in, and what this host's own programs log in with.
+# Templates shared by Prometheus and Alertmanager: the allowed users, and the credentials for clients on this host.
 __alertmanager_common: "{{ role_path }}/../_common/templates/"
 __alertmanager_files:
-  /etc/systemd/system/prometheus-alertmanager.service.d/*: {effect: none}      # counts from the next start on
+  /etc/systemd/system/prometheus-alertmanager.service.d/*: {effect: none}      # takes effect at the next start
   /etc/default/prometheus-alertmanager: {effect: restart}
   /etc/prometheus/alertmanager.yml: {group: prometheus, mode: "0640"}
-  /etc/holdfast/alertmanager/web.yml:      # read anew for each connection
+  /etc/holdfast/alertmanager/web.yml:      # reloaded for each connection
     {group: prometheus, mode: "0640", effect: none, content: "{{ lookup('ansible.builtin.template', __alertmanager_common ~ 'web.yml.j2') }}"}
   /etc/holdfast/alertmanager/cluster.yml: {effect: restart}
   /etc/holdfast/alertmanager/client.yml:
@@ -38,12 +38,12 @@ __alertmanager_template_files: >-
   {{ query('holdfast.platform.documents', alertmanager_template_files | holdfast.platform.listed, format='text', variable='alertmanager_template_files')
   | holdfast.platform.alertmanager_template_files('/etc/holdfast/alertmanager/templates') }}
 
-# Templates that are only on the hosts may define any name.
+# Templates that exist only on the hosts may define any name.
 __alertmanager_problems: >-
   {{ alertmanager_receivers | holdfast.platform.alertmanager_problems(alertmanager_routes, alertmanager_time_intervals, alertmanager_heartbeat,
   none if alertmanager_templates | holdfast.platform.listed else __alertmanager_template_files.values() | map(attribute='content') | list) }}
 
-# What nobody wants to be told has a receiver without any means.
+# `nobody` is a receiver without integrations, for alerts that should not notify anyone.
 __alertmanager_receivers: "{{ [{'name': 'nobody'}] + alertmanager_receivers }}"
 __alertmanager_config:
   global: "{{ alertmanager_global }}"

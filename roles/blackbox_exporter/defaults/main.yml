@@ -1,3 +1,3 @@
 ---
-# Port where Prometheus lets it ask others. It gets an answer only with a certificate of the site.
+# Port on which Prometheus requests probes. Requires a client certificate from the site CA.
 blackbox_exporter_port: "{{ lookup('holdfast.platform.port', 'blackbox_exporter', 'probes') }}"

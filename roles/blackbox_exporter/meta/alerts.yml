@@ -2,30 +2,30 @@
 groups:
   - name: probes
     rules:
-      # A service serves while one of its members does. It counts from its first answer on: a new one is no trouble.
+      # A service is available while any member is. Recording starts with the first successful probe, so a new service does not alert.
       - record: service:probe_success:max
         expr: >-
           max by (service) (probe_success) == 1
           or max by (service) (probe_success) and on (service) last_over_time(service:probe_success:max[1h])
 
-      # After MemberDown, which says more and silences this one. Of a host that is down, HostDown tells.
+      # Fires after MemberDown, which is more specific and inhibits this alert. HostDown covers hosts that are down.
       - alert: EndpointDown
         expr: max by (service, host, zone) (probe_success) == 0 unless on (host) up{job="node_exporter"} == 0
         for: 3m
         labels: {severity: critical}
         annotations:
-          summary: "{{ $labels.service }} on {{ $labels.host }} does not answer hosts in other zones"
+          summary: "{{ $labels.service }} on {{ $labels.host }} is failing probes from other zones"
           runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#endpointdown
 
-      # 99.9 % of 30 days are 43 minutes. Each speed has a short time too, which ends the alert soon after the trouble:
-      # https://sre.google/workbook/alerting-on-slos/ A young service has no long times yet: a minute would be much of them.
+      # A 99.9% SLO allows 43 minutes in 30 days. Each burn rate also has a short window, which resolves the alert soon after recovery:
+      # https://sre.google/workbook/alerting-on-slos/ Long windows skip new services, where one minute would be a large share of the history.
       - alert: ErrorBudgetBurns
         expr: >-
           1 - avg_over_time(service:probe_success:max[1h]) > 14.4 * 0.001
           and 1 - avg_over_time(service:probe_success:max[5m]) > 14.4 * 0.001
         labels: {severity: critical, window: 1h}
         annotations:
-          summary: "{{ $labels.service }} did not answer for {{ $value | humanizePercentage }} of the last hour; 0.1% is allowed"
+          summary: "{{ $labels.service }} was unavailable for {{ $value | humanizePercentage }} of the last hour; the error budget is 0.1%"
           runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#errorbudgetburns
       - alert: ErrorBudgetBurns
         expr: >-
@@ -34,16 +34,16 @@ groups:
           and service:probe_success:max offset 6h
         labels: {severity: critical, window: 6h}
         annotations:
-          summary: "{{ $labels.service }} did not answer for {{ $value | humanizePercentage }} of the last 6 hours; 0.1% is allowed"
+          summary: "{{ $labels.service }} was unavailable for {{ $value | humanizePercentage }} of the last 6 hours; the error budget is 0.1%"
           runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#errorbudgetburns
 
-      # What is served, whatever lies on the disk.
+      # Checks the certificate that is served, which may differ from the one on disk.
       - alert: CertificateEnds
         expr: min by (service, host, zone) (probe_ssl_earliest_cert_expiry) - time() < 7 * 24 * 3600
         for: 1h
         labels: {severity: critical}
         annotations:
-          summary: "{{ $labels.service }} on {{ $labels.host }} shows a certificate that ends in {{ $value | humanizeDuration }}"
+          summary: "{{ $labels.service }} on {{ $labels.host }} serves a certificate that expires in {{ $value | humanizeDuration }}"
           runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#certificateends
 
   - name: holdfast/blackbox_exporter/slow
@@ -56,7 +56,7 @@ groups:
           and service:probe_success:max offset 1d
         labels: {severity: warning, window: 3d}
         annotations:
-          summary: "{{ $labels.service }} did not answer for {{ $value | humanizePercentage }} of the last 3 days; 0.1% is allowed"
+          summary: "{{ $labels.service }} was unavailable for {{ $value | humanizePercentage }} of the last 3 days; the error budget is 0.1%"
           runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#errorbudgetburns
 
       - alert: ConfigReloadFailed

@@ -1,5 +1,5 @@
 ---
-# What the rest of the house knows of who asks all services from outside.
+# Service descriptor for the blackbox exporter, which probes all services from the outside.
 title: Probes
 tier: ops
 kind: stateless

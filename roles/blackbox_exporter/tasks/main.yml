@@ -3,7 +3,7 @@
   holdfast.platform.packages:
     names: "{{ __blackbox_exporter_packages }}"
 
-# Read anew for each connection.
+# Certificates are reloaded for each connection.
 - name: Issue the certificates
   holdfast.platform.certificate:
     service: blackbox_exporter
@@ -17,7 +17,7 @@
       - [prometheus-blackbox-exporter, --config.check, --config.file=/etc/prometheus/blackbox.yml]
   register: __blackbox_exporter_bundle
 
-- name: Run it
+- name: Start, reload or restart the blackbox exporter
   holdfast.platform.member:
     service: blackbox_exporter
     units: ["{{ __blackbox_exporter_unit }}"]

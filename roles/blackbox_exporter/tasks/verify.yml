@@ -1,5 +1,5 @@
 ---
-# What it finds, Prometheus tells.
-- name: Check the unit
+# Prometheus reports the probe results.
+- name: Check the blackbox exporter unit
   holdfast.platform.host_health:
     units: ["{{ __blackbox_exporter_unit }}"]

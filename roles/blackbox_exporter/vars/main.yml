@@ -7,9 +7,9 @@ __blackbox_exporter_options:
   - "--web.listen-address={{ __blackbox_exporter_self.address }}:{{ blackbox_exporter_port }}"
   - --web.config.file=/etc/holdfast/blackbox_exporter/web.yml
   - --config.file=/etc/prometheus/blackbox.yml
-  - --log.level=warn      # or some versions write ten lines for each question
+  - --log.level=warn      # otherwise some versions log ten lines per probe
 
 __blackbox_exporter_files:
-  /etc/systemd/system/prometheus-blackbox-exporter.service.d/*: {effect: none}      # counts from the next start on
-  /etc/holdfast/blackbox_exporter/web.yml: {effect: none}      # read anew for each connection
+  /etc/systemd/system/prometheus-blackbox-exporter.service.d/*: {effect: none}      # takes effect at the next start
+  /etc/holdfast/blackbox_exporter/web.yml: {effect: none}      # reloaded for each connection
   /etc/prometheus/blackbox.yml: {effect: reload}

@@ -9,7 +9,7 @@ groups:
         for: 10m
         labels: {severity: warning, service: collector}
         annotations:
-          summary: "{{ $labels.data_type }} of {{ $labels.host }} wait on its disk, and fill {{ $value | humanizePercentage }} of their room"
+          summary: "The disk queue for {{ $labels.data_type }} on {{ $labels.host }} is {{ $value | humanizePercentage }} full"
           runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#lineswait
       - alert: LinesRefused
         expr: >-
@@ -17,13 +17,13 @@ groups:
           or sum by (host, zone) (increase(otelcol_exporter_lost_spans[1h])) > 0
         labels: {severity: warning, service: collector}
         annotations:
-          summary: "{{ $value | humanize }} lines of {{ $labels.host }} were refused for good within the last hour"
+          summary: "{{ $value | humanize }} log records or spans from {{ $labels.host }} were permanently rejected in the last hour"
           runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#linesrefused
 
   - name: holdfast/collector/slow
     interval: 1m
     rules:
-      # However small the queue is, and also if the collector has never delivered anything.
+      # Fires at any queue size, even if the collector has never delivered anything.
       - alert: LogDeliveryStalled
         expr: >-
           max by (host, zone) (otelcol_exporter_queue_size{data_type="logs"}) > 0
@@ -34,7 +34,7 @@ groups:
           summary: "Logs are queued on {{ $labels.host }}, and none are delivered"
           runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#logdeliverystalled
 
-      # An hourly timer of node_exporter writes to the journal of every host.
+      # An hourly timer in the node_exporter role writes to the journal on every host.
       - alert: HostSendsNoLogs
         expr: >-
           max by (host, zone) (up{job="collector"} == 1 and up{job="collector"} offset 3h == 1)
@@ -44,7 +44,7 @@ groups:
           summary: "{{ $labels.host }} has sent no logs for 3 hours"
           runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#hostsendsnologs
 
-      # The collector writes its metrics to a file, which outlives it.
+      # The collector writes its metrics to a file, which remains after the collector stops.
       - alert: MetricsMissing
         expr: >-
           up{job="collector"} == 1 and on (host) up{job="node_exporter"} == 1 unless on (host) (

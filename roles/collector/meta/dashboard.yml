@@ -1,11 +1,11 @@
 ---
 title: Logs
 panels:
-  - title: What waits
-    shows: Lines and spans on the disks of hosts. It grows while their store is away, and falls afterwards.
+  - title: Export queue size
+    shows: Log records and spans queued on each host's disk. The queue grows while the backend is unavailable and drains afterward.
     unit: bytes
     query: sum by (host) (otelcol_exporter_queue_size{zone=~"$zone"})
-  - title: Lines
-    shows: What each host sends. A host that says much more than before has something to tell.
+  - title: Log records sent
+    shows: Rate per host. A host that logs much more than usual is worth investigating.
     unit: rate
     query: sum by (host) (rate(otelcol_exporter_sent_log_records{zone=~"$zone"}[5m]))

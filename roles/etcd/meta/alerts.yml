@@ -7,7 +7,7 @@ groups:
         for: 1m
         labels: {severity: critical, service: etcd}
         annotations:
-          summary: "etcd on {{ $labels.host }} has had no leader for a minute: PostgreSQL can't choose a new one either"
+          summary: "etcd on {{ $labels.host }} has had no leader for a minute: PostgreSQL cannot fail over either"
           runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#etcdleaderless
 
       # Members that are down or do not report the metric count as leaderless.

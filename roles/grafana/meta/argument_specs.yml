@@ -1,15 +1,15 @@
 ---
 argument_specs:
   main:
-    short_description: Show the dashboards of all services
+    short_description: Deploy Grafana with the dashboards of all services
     description: The variables of defaults/main.yml, with their types.
     options:
       grafana_port:
-        description: Port of the page.
+        description: Port of the web UI.
         type: int
         default: 3000
       grafana_prometheus:
-        description: The Prometheus servers that it asks, with name and address each. By default the group prometheus.
+        description: Prometheus servers to use as data sources, each with name and address. Defaults to the prometheus group.
         type: list
         elements: dict
       grafana_logs:
@@ -18,12 +18,12 @@ argument_specs:
         type: bool
         default: false
       grafana_dashboards:
-        description: Dashboards, as P(holdfast.platform.dashboards#lookup) gives them. By default those of all services of
-          the site.
+        description: Dashboards, as returned by P(holdfast.platform.dashboards#lookup). Defaults to the dashboards of all
+          services of the site.
         type: list
         elements: dict
       grafana_dashboard_files:
-        description: Dashboards that Grafana exported as JSON, as paths or glob patterns relative to the inventory.
+        description: Dashboards exported from Grafana as JSON, as paths or glob patterns relative to the inventory.
         type: list
         elements: str
         default: []
@@ -32,15 +32,15 @@ argument_specs:
         type: str
         default: Imported
       grafana_settings:
-        description: 'Further settings of grafana.ini, by section: how people log in, who sends mail.'
+        description: Additional grafana.ini settings by section, such as authentication or SMTP.
         type: dict
         default: {}
       grafana_teams:
-        description: Teams by name, each with the `folders` that it may `view` or `edit`, and an `email`. Who belongs to them
-          is said in Grafana.
+        description: Teams by name, each with the `folders` that it may `view` or `edit`, and an `email`. Manage team membership
+          in Grafana.
         type: dict
         default: {}
   verify:
-    short_description: Log in, and ask for the dashboards
-    description: Reads only. Takes the variables of the entry point main.
+    short_description: Log in to Grafana and check the dashboards
+    description: Read-only. Uses the variables of the main entry point.
     options: {}

@@ -1,5 +1,5 @@
 ---
-# What the rest of the house knows of Grafana.
+# Service descriptor for Grafana.
 tier: ops
 kind: stateless
 after: [base]
@@ -8,8 +8,8 @@ ports:
 flows:
   - {from: [admin, grafana], to: web}       # members check each other before a restart
 secrets:
-  admin: {length: 32, rotation: replace}       # what people log in with, as `admin`
-  key: {length: 32, rotation: none}            # what Grafana encrypts passwords of data sources with
+  admin: {length: 32, rotation: replace}       # password of the `admin` user
+  key: {length: 32, rotation: none}            # key that encrypts data source passwords
 certificates:
   grafana: {owner: grafana, usage: [server, client], names: [grafana], ports: [web]}
 connects: {prometheus: web, elasticsearch: http, loki: http, jaeger: web}

@@ -8,7 +8,7 @@
     service: grafana
     effects: {grafana-server.service: restart}
 
-# Whatever can't be read by Prometheus never gets onto a dashboard.
+# promtool validates the panel queries, so a query that Prometheus cannot parse never reaches a dashboard.
 - name: Apply the configuration
   holdfast.platform.bundle:
     name: grafana
@@ -18,7 +18,7 @@
       - [promtool, check, rules, /etc/holdfast/grafana/queries.yml]
   register: __grafana_bundle
 
-# New and stopped members start first: the others may only restart while these serve.
+# Start new and stopped members first: the others may only restart while these are serving.
 - name: Check whether Grafana is running
   holdfast.platform.member:
     service: grafana
@@ -44,7 +44,7 @@
   when: not __grafana_stopped
   throttle: 1
 
-- name: Let the teams see their folders
+- name: Configure the teams and their folder permissions
   holdfast.platform.grafana_teams:
     url: "{{ __grafana_url }}"
     user: admin

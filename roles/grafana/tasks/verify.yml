@@ -1,5 +1,5 @@
 ---
-- name: Log in, and ask for the dashboards
+- name: Log in to Grafana and check the dashboards
   ansible.builtin.uri:
     url: "{{ __grafana_url }}/api/search?tag=holdfast"
     url_username: admin

@@ -11,12 +11,12 @@ __grafana_imported: >-
   {{ query('holdfast.platform.documents', grafana_dashboard_files | holdfast.platform.listed, variable='grafana_dashboard_files')
   | holdfast.platform.grafana_dashboard_files('/etc/holdfast/grafana/imported', 'prometheus-' ~ grafana_prometheus[0].name | default('')) }}
 __grafana_settled:
-  /etc/systemd/system/grafana-server.service.d/*: {effect: none}      # counts from the next start on
+  /etc/systemd/system/grafana-server.service.d/*: {effect: none}      # takes effect at the next start
   /etc/grafana/grafana.ini: {group: grafana, mode: "0640"}
   /etc/grafana/provisioning/datasources/holdfast.yml: {group: grafana, mode: "0640"}
   /etc/holdfast/grafana/password: {group: grafana, mode: "0640", content: "{{ lookup('holdfast.platform.secret', 'grafana/admin') }}\n"}
   /etc/holdfast/grafana/key: {group: grafana, mode: "0640", content: "{{ lookup('holdfast.platform.secret', 'grafana/key') }}"}
-  /etc/holdfast/grafana/queries.yml: {unit: null, effect: none}       # for promtool alone
+  /etc/holdfast/grafana/queries.yml: {unit: null, effect: none}       # used only by promtool
 
 __grafana_own:
   paths: {data: /var/lib/grafana, logs: /var/log/grafana, plugins: /var/lib/grafana/plugins, provisioning: /etc/grafana/provisioning}
@@ -35,7 +35,7 @@ __grafana_own:
     disable_gravatar: true
   users: {allow_sign_up: false}
   dashboards: {default_home_dashboard_path: /etc/holdfast/grafana/dashboards/site.json}
-  # It asks nobody outside of the site.
+  # Disable all requests to servers outside the site.
   analytics: {reporting_enabled: false, check_for_updates: false, check_for_plugin_updates: false}
   plugins: {preinstall_disabled: true}
   news: {news_feed_enabled: false}

@@ -7,7 +7,7 @@ groups:
         for: 5m
         labels: {severity: critical}
         annotations:
-          summary: "{{ $labels.host }} in zone {{ $labels.zone }} has not answered for 5 minutes"
+          summary: "{{ $labels.host }} in zone {{ $labels.zone }} has been unreachable for 5 minutes"
           runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#hostdown
 
       - alert: ZoneDown
@@ -15,7 +15,7 @@ groups:
         for: 2m
         labels: {severity: critical}
         annotations:
-          summary: No host of zone {{ $labels.zone }} has answered for 2 minutes
+          summary: All hosts in zone {{ $labels.zone }} have been unreachable for 2 minutes
           runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#zonedown
 
       - alert: DiskFull
@@ -26,35 +26,35 @@ groups:
         for: 5m
         labels: {severity: critical}
         annotations:
-          summary: "{{ $labels.mountpoint }} of {{ $labels.host }} is {{ $value | humanizePercentage }} full"
+          summary: "{{ $labels.mountpoint }} on {{ $labels.host }} is {{ $value | humanizePercentage }} full"
           runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#diskfull
 
-      # Beside that of Prometheus, which asks every 15 seconds.
+      # Compared with the clock of Prometheus, which scrapes every 15 seconds.
       - alert: ClockWrong
         expr: abs(node_time_seconds - timestamp(node_time_seconds)) > 2
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: "The clock of {{ $labels.host }} is {{ $value | humanizeDuration }} off"
+          summary: "The clock on {{ $labels.host }} is off by {{ $value | humanizeDuration }}"
           runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#clockwrong
 
-      # Looked at once an hour; a run that is at work changes files, too.
+      # Drift is checked hourly, and a deployment in progress also changes files.
       - alert: FilesChanged
         expr: sum by (host, zone, bundle) (holdfast_drifted_files) > 0
         for: 90m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $value }} files of {{ $labels.bundle }} on {{ $labels.host }} were changed by hand"
+          summary: "{{ $value }} files of bundle {{ $labels.bundle }} on {{ $labels.host }} were changed manually"
           runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#fileschanged
 
       - alert: CertificateEnds
         expr: holdfast_certificate_end_seconds - time() < 7 * 24 * 3600
         labels: {severity: critical}
         annotations:
-          summary: "The certificate {{ $labels.certificate }} of {{ $labels.service }} on {{ $labels.host }} ends in {{ $value | humanizeDuration }}"
+          summary: "Certificate {{ $labels.certificate }} of {{ $labels.service }} on {{ $labels.host }} expires in {{ $value | humanizeDuration }}"
           runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#certificateends
 
-      # A file system that was never writable is read-only on purpose, unless services need it.
+      # A file system that was never writable is intentionally read-only, unless services depend on it.
       - alert: FilesystemReadOnly
         expr: >-
           max by (host, zone, mountpoint) (node_filesystem_readonly{fstype=~"ext[234]|xfs|btrfs|zfs"}) == 1
@@ -88,7 +88,7 @@ groups:
   - name: holdfast/node_exporter/slow
     interval: 1m
     rules:
-      # Of a disk that has not much left; one that is emptied now and then does not count.
+      # Only for disks that are low on space, which excludes disks that are cleaned up regularly.
       - alert: DiskFills
         expr: >-
           max by (host, zone, mountpoint) (
@@ -99,10 +99,10 @@ groups:
         for: 1h
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.mountpoint }} of {{ $labels.host }} will be full within a day, if it goes on like this"
+          summary: "{{ $labels.mountpoint }} on {{ $labels.host }} is predicted to be full within a day"
           runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#diskfills
 
-      # Mount points that have been writable. One is forgotten an hour after it is unmounted.
+      # Mount points that have been writable. A series expires an hour after the unmount.
       - record: mount:node_filesystem_writable:seen
         expr: >-
           group by (host, mountpoint) (min_over_time(node_filesystem_readonly{fstype=~"ext[234]|xfs|btrfs|zfs"}[10m]) == 0)

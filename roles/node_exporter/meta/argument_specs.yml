@@ -1,19 +1,19 @@
 ---
 argument_specs:
   main:
-    short_description: Let a host tell Prometheus how it is
+    short_description: Deploy the node exporter to expose host metrics to Prometheus
     description: The variables of defaults/main.yml, with their types.
     options:
       node_exporter_port:
-        description: Port where Prometheus asks. It gets an answer only with a certificate of the site.
+        description: Port that Prometheus scrapes. Requires a client certificate from the site CA.
         type: int
         default: 9100
       node_exporter_options:
-        description: Further options of the program, such as --no-collector.wifi or --collector.systemd.
+        description: Additional command-line flags, such as --no-collector.wifi or --collector.systemd.
         type: list
         elements: str
         default: []
   verify:
-    short_description: Check the units
-    description: Reads only. Takes the variables of the entry point main.
+    short_description: Check the node exporter units
+    description: Read-only. Uses the variables of the main entry point.
     options: {}

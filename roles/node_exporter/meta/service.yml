@@ -1,5 +1,5 @@
 ---
-# What the rest of the house knows of the figures that each host gives of itself.
+# Service descriptor for the node exporter, which exposes each host's metrics.
 title: Node exporter
 kind: stateless
 everywhere: true

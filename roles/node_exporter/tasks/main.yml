@@ -1,12 +1,12 @@
 ---
-- name: Give metrics, at a site where somebody asks
+- name: Deploy the node exporter if the site scrapes metrics
   when: __node_exporter_asked
   block:
     - name: Install the packages
       holdfast.platform.packages:
         names: "{{ __node_exporter_packages }}"
 
-    # Read anew for each connection.
+    # Certificates are reloaded for each connection.
     - name: Issue the certificates
       holdfast.platform.certificate:
         service: node_exporter
@@ -18,7 +18,7 @@
         files: "{{ __node_exporter_files }}"
       register: __node_exporter_bundle
 
-    - name: Run it
+    - name: Start or restart the node exporter
       holdfast.platform.member:
         service: node_exporter
         units: ["{{ __node_exporter_unit }}", "{{ __node_exporter_timer }}"]

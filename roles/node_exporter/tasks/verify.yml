@@ -1,6 +1,6 @@
 ---
-# Whether Prometheus gets an answer, it says itself.
-- name: Check the units
+# The prometheus role verifies that scrapes succeed.
+- name: Check the node exporter units
   holdfast.platform.host_health:
     units: ["{{ __node_exporter_unit }}", "{{ __node_exporter_timer }}"]
   when: __node_exporter_asked

@@ -1,6 +1,6 @@
 ---
 __node_exporter_packages: [prometheus-node-exporter, dbus, openssl]
-# Where nobody asks, there is nothing to run.
+# The exporter only runs if something scrapes it.
 __node_exporter_asked: "{{ lookup('holdfast.platform.sources', 'node_exporter', 'metrics') | length > 0 }}"
 
 __node_exporter_unit: prometheus-node-exporter.service
@@ -10,10 +10,10 @@ __node_exporter_self: "{{ lookup('holdfast.platform.hosts', 'node_exporter') | s
 __node_exporter_options:
   - "--web.listen-address={{ __node_exporter_self.address }}:{{ node_exporter_port }}"
   - --web.config.file=/etc/holdfast/node_exporter/web.yml
-  # Where Holdfast's own programs leave their figures: copies, the ends of certificates.
+  # Holdfast's own scripts write their metrics here, such as backup status and certificate expiry.
   - --collector.textfile.directory=/var/lib/holdfast/*/metrics
 
-# The exporter refuses a flag that is given twice, so these yield to `node_exporter_options`.
+# The exporter rejects duplicate flags, so `node_exporter_options` takes precedence over these.
 __node_exporter_given: "{{ node_exporter_options | holdfast.platform.listed | join(' ') }}"
 __node_exporter_flags: >-
   {{ ([] if __node_exporter_given is search('collector.filesystem.(ignored-)?mount-points') else [__node_exporter_mounts])
@@ -23,8 +23,8 @@ __node_exporter_mounts: --collector.filesystem.mount-points-exclude=^/(dev|proc|
 __node_exporter_virtual_ip: "{{ inventory_hostname in lookup('holdfast.platform.hosts', 'keepalived') | map(attribute='name') }}"
 
 __node_exporter_files:
-  /etc/systemd/system/prometheus-node-exporter.service.d/*: {effect: none}      # counts from the next start on
-  /etc/holdfast/node_exporter/web.yml: {effect: none}      # read anew for each connection
+  /etc/systemd/system/prometheus-node-exporter.service.d/*: {effect: none}      # takes effect at the next start
+  /etc/holdfast/node_exporter/web.yml: {effect: none}      # reloaded for each connection
   /etc/systemd/system/holdfast-certificate-ends.*: {unit: "{{ __node_exporter_timer }}"}
   /usr/local/lib/holdfast/certificate-ends:
     mode: "0755"

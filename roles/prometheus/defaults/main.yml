@@ -1,45 +1,45 @@
 ---
 # Servers
 # -------
-# Hosts that run Prometheus: `name`, `address`, `zone` and `fqdn` each. Each of them has all data by itself.
+# Hosts that run Prometheus, each with `name`, `address`, `zone` and `fqdn`. Each server keeps a full, independent data set.
 prometheus_members: "{{ lookup('holdfast.platform.hosts', 'prometheus') }}"
 
-# Port of the page and of the API.
+# Port of the web UI and the API.
 prometheus_port: "{{ lookup('holdfast.platform.port', 'prometheus', 'web') }}"
 
-# Data
-# ----
-# How long data are kept, and how much of them: what is reached first counts. Both need a unit; 0 switches that limit off.
+# Storage
+# -------
+# Retention time and maximum disk usage. The first limit reached applies. Both require a unit; 0 disables a limit.
 prometheus_retention_time: 15d
 prometheus_retention_size: 20G
 
-# Servers that get a copy of all data, as entries of Prometheus' own `remote_write`.
+# Remote write endpoints that receive all samples, in Prometheus's `remote_write` format.
 prometheus_remote_write: []
 
-# Who is asked
-# ------------
-# Time between two questions.
+# Scraping
+# --------
+# Scrape interval.
 prometheus_interval: 15s
 
-# Who is asked, as P(holdfast.platform.metrics#lookup) gives it.
+# Scrape jobs, as returned by P(holdfast.platform.metrics#lookup).
 prometheus_jobs: "{{ lookup('holdfast.platform.metrics') }}"
 
-# What Holdfast does not run, as entries of Prometheus' own `scrape_configs`.
+# Scrape jobs for targets that Holdfast does not manage, in Prometheus's `scrape_configs` format.
 prometheus_extra_jobs: []
 
 # Alerts
 # ------
-# Groups of rules, as Prometheus has them, that the services of the site bring.
+# Rule groups, in Prometheus's format. Defaults to the rules of the site's services.
 prometheus_rules: "{{ lookup('holdfast.platform.alert_rules') }}"
 
-# Groups of your own. Mark their templates as `!unsafe`: they are Prometheus', not Ansible's.
+# Additional rule groups. Mark their templates as `!unsafe`, so that Prometheus evaluates them instead of Ansible.
 prometheus_extra_rules: []
 
-# Rule files or PrometheusRule objects, as paths or glob patterns relative to the inventory. Their templates are left alone.
+# Rule files or PrometheusRule objects, as paths or glob patterns relative to the inventory. Ansible does not template them.
 prometheus_rule_files: []
 
 # URL of your copy of docs/operations/alerts.md, which the alerts link to. Empty removes the links.
 prometheus_runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md
 
-# Alertmanagers beside those of the site, as entries of Prometheus' own `alertmanagers`.
+# Alertmanagers in addition to the site's own, in Prometheus's `alertmanagers` format.
 prometheus_extra_alertmanagers: []

@@ -2,53 +2,53 @@
 groups:
   - name: prometheus
     rules:
-      # Always fires: who does not hear it any more knows that no alert gets through.
+      # Always fires. If its notifications stop, alert delivery is broken.
       - alert: Watchdog
         expr: vector(1)
         labels: {severity: none}
         annotations:
-          summary: Alerts get through
+          summary: Alert delivery is working
           runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#watchdog
 
-      # Of a host that is down, HostDown tells.
+      # HostDown covers hosts that are down.
       - alert: MemberDown
         expr: up{job!~"node_exporter|probe"} == 0 unless on (host) up{job="node_exporter"} == 0
         for: 2m
         labels: {severity: critical, service: '{{ reReplaceAll "/.*" "" $labels.job }}'}
         annotations:
-          summary: "{{ $labels.job }} on {{ $labels.host }} has not answered for 2 minutes"
+          summary: "{{ $labels.job }} on {{ $labels.host }} has not responded for 2 minutes"
           runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#memberdown
 
       - alert: KeepsRestarting
         expr: changes(process_start_time_seconds[30m]) > 3 and changes(process_start_time_seconds[10m]) > 0
         labels: {severity: warning, service: '{{ reReplaceAll "/.*" "" $labels.job }}'}
         annotations:
-          summary: "{{ $labels.job }} on {{ $labels.host }} has started {{ $value }} times within half an hour"
+          summary: "{{ $labels.job }} on {{ $labels.host }} has restarted {{ $value }} times in 30 minutes"
           runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#keepsrestarting
 
-      # What the controller tells. All servers have the same.
+      # These metrics come from the controller and are the same on all servers.
       - alert: RotationStuck
         expr: time() - max by (secret) (holdfast_rotation_begun_seconds) > 2 * 3600
         labels: {severity: warning, service: '{{ reReplaceAll "/.*" "" $labels.secret }}'}
         annotations:
-          summary: "The rotation of {{ $labels.secret }} began {{ $value | humanizeDuration }} ago and has not ended"
+          summary: "The rotation of {{ $labels.secret }} started {{ $value | humanizeDuration }} ago and has not finished"
           runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#rotationstuck
 
       - alert: SecretOld
         expr: time() - max by (secret) (holdfast_secret_due_seconds) > 7 * 24 * 3600
         labels: {severity: warning, service: '{{ reReplaceAll "/.*" "" $labels.secret }}'}
         annotations:
-          summary: "{{ $labels.secret }} should have had a new value {{ $value | humanizeDuration }} ago"
+          summary: "The rotation of {{ $labels.secret }} is overdue by {{ $value | humanizeDuration }}"
           runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#secretold
 
       - alert: CopyUnproven
         expr: time() - max by (service) (holdfast_copy_proven_seconds) > 35 * 24 * 3600
         labels: {severity: warning}
         annotations:
-          summary: "No copy of {{ $labels.service }} was restored for {{ $value | humanizeDuration }}: nobody knows whether they are good"
+          summary: "Backups of {{ $labels.service }} have had no restore test for {{ $value | humanizeDuration }}: they may not be restorable"
           runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#copyunproven
 
-      # Also when the members' hosts are down, which suppresses MemberDown.
+      # Also fires when the members' hosts are down, which suppresses MemberDown.
       - alert: ServiceDown
         expr: max by (job) (up{job!~"node_exporter|probe|collector"}) == 0 and count by (job) (up{host!=""}) > 1
         for: 2m
@@ -57,8 +57,8 @@ groups:
           summary: "No member of {{ $labels.job }} responds"
           runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#servicedown
 
-      # The newest good copy in each store, whichever host made it. A failed attempt counts as none, so one of them is waited for.
-      # Not with backup_store: a site with only external repositories does not have that service. Earlier releases report no interval.
+      # The latest successful backup in each store, from any host. A failed attempt counts as no backup, so `for` tolerates one failure.
+      # Not in the backup_store role: a site with only external repositories does not have that service. Earlier releases report no interval.
       - alert: CopyOld
         expr: >-
           time() - max by (service, repository) (holdfast_backup_success
@@ -66,13 +66,13 @@ groups:
         for: 90m
         labels: {severity: critical}
         annotations:
-          summary: "{{ $labels.repository }} has had no new copy of {{ $labels.service }} for hours"
+          summary: "{{ $labels.repository }} has had no new backup of {{ $labels.service }} for hours"
           runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#copyold
 
   - name: holdfast/prometheus/slow
     interval: 1m
     rules:
-      # The host that made the last backup may be down. Another one then makes the next.
+      # The host that made the last backup may be down. Another host then makes the next one.
       - alert: BackupMetricsMissing
         expr: >-
           group by (service) (last_over_time(holdfast_backup_time_seconds[2d]) or last_over_time(holdfast_backup_finished_timestamp_seconds[2d]))
@@ -80,7 +80,7 @@ groups:
         for: 2h
         labels: {severity: warning}
         annotations:
-          summary: "No host reports the backups of {{ $labels.service }} any more"
+          summary: "No host reports backup metrics for {{ $labels.service }} anymore"
           runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#backupmetricsmissing
 
       - alert: RuleEvaluationFailing
@@ -108,7 +108,7 @@ groups:
           summary: "Prometheus on {{ $labels.host }} cannot write its data"
           runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#prometheusstoragefailing
 
-      # Samples wait for an endpoint that is down, or the endpoint rejects them. The timestamp is absent until the first success.
+      # Samples are queued for an endpoint that is down, or the endpoint rejects them. The timestamp is absent until the first success.
       - alert: RemoteWriteFailing
         expr: >-
           max by (host, zone, remote_name) (prometheus_remote_storage_samples_pending) > 0 unless on (host, remote_name) (

@@ -1,56 +1,56 @@
 ---
 argument_specs:
   main:
-    short_description: Collect the metrics of all services
+    short_description: Deploy Prometheus to scrape the metrics of all services
     description: The variables of defaults/main.yml, with their types.
     options:
       prometheus_members:
-        description: Hosts that run Prometheus, with name, address, zone and fqdn each. By default the group prometheus.
+        description: Hosts that run Prometheus, each with name, address, zone and fqdn. Defaults to the prometheus group.
         type: list
         elements: dict
       prometheus_port:
-        description: Port of the page and of the API.
+        description: Port of the web UI and the API.
         type: int
         default: 9090
       prometheus_retention_time:
-        description: How long data are kept, with a unit, such as 90d. At least 2h.
+        description: Retention time, with a unit, such as 90d. At least 2h.
         type: str
         default: 15d
       prometheus_retention_size:
-        description: How much disk the data may take; the oldest go first. At least 256MB, or 0 for no limit.
+        description: Maximum disk usage. The oldest data is deleted first. At least 256MB, or 0 for no limit.
         type: raw
         default: 20G
       prometheus_remote_write:
-        description: Servers that get a copy of all data, as entries of Prometheus' own remote_write.
+        description: Remote write endpoints that receive all samples, in Prometheus's remote_write format.
         type: list
         elements: dict
         default: []
       prometheus_interval:
-        description: Time between two questions.
+        description: Scrape interval.
         type: str
         default: 15s
       prometheus_jobs:
-        description: Who is asked, as P(holdfast.platform.metrics#lookup) gives it. By default all services of the site whose
-          descriptors have metrics.
+        description: Scrape jobs, as returned by P(holdfast.platform.metrics#lookup). Defaults to all services of the site
+          whose descriptors define metrics.
         type: list
         elements: dict
       prometheus_extra_jobs:
-        description: What Holdfast does not run, as entries of Prometheus' own scrape_configs.
+        description: Scrape jobs for targets that Holdfast does not manage, in Prometheus's scrape_configs format.
         type: list
         elements: dict
         default: []
       prometheus_rules:
-        description: Groups of rules, as Prometheus has them. By default those that the services of the site bring.
+        description: Rule groups, in Prometheus's format. Defaults to the rules of the site's services.
         type: list
         elements: dict
       prometheus_extra_rules:
-        description: Groups of rules of your own. Mark their templates as !unsafe, for they are Prometheus' and not Ansible's.
+        description: Additional rule groups. Mark their templates as !unsafe, so that Prometheus evaluates them instead of Ansible.
         type: list
         elements: dict
         default: []
       prometheus_rule_files:
-        description: Rule files or PrometheusRule objects, as paths or glob patterns relative to the inventory. Their templates
-          are left alone.
+        description: Rule files or PrometheusRule objects, as paths or glob patterns relative to the inventory. Ansible does
+          not template them.
         type: list
         elements: str
         default: []
@@ -59,11 +59,11 @@ argument_specs:
         type: str
         default: https://example.org/holdfast/platform/docs/operations/alerts.md
       prometheus_extra_alertmanagers:
-        description: Alertmanagers beside those of the site, as entries of Prometheus' own alertmanagers.
+        description: Alertmanagers in addition to the site's own, in Prometheus's alertmanagers format.
         type: list
         elements: dict
         default: []
   verify:
-    short_description: Check whether all metrics come, and whether alerts arrive
-    description: Reads only. Takes the variables of the entry point main.
+    short_description: Check the scrape targets and alert delivery
+    description: Read-only. Uses the variables of the main entry point.
     options: {}

@@ -3,7 +3,7 @@
   holdfast.platform.packages:
     names: "{{ __prometheus_packages }}"
 
-# Read anew for each connection.
+# Certificates are reloaded for each connection.
 - name: Issue the certificates
   holdfast.platform.certificate:
     service: prometheus
@@ -18,7 +18,7 @@
       - [promtool, check, web-config, /etc/holdfast/prometheus/web.yml]
   register: __prometheus_bundle
 
-# New and stopped members start first: the others may only restart while these serve.
+# Start new and stopped members first: the others may only restart while these are serving.
 - name: Check whether Prometheus is running
   holdfast.platform.member:
     service: prometheus
@@ -48,7 +48,7 @@
   when: not __prometheus_stopped
   throttle: 1
 
-- name: Give it the controller's figures
+- name: Publish the controller's metrics to Prometheus
   ansible.builtin.import_role:
     name: holdfast.platform._common
     tasks_from: figures.yml

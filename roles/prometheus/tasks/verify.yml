@@ -1,5 +1,5 @@
 ---
-- name: Ask who gives no metrics, and whether alerts arrive
+- name: Check the scrape targets and alert delivery
   holdfast.platform.prometheus_health:
     url: "{{ __prometheus_url }}"
     user: "{{ __prometheus_user }}"

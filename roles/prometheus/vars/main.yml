@@ -17,36 +17,36 @@ __prometheus_rule_files: >-
   {{ query('holdfast.platform.documents', prometheus_rule_files | holdfast.platform.listed, format='text', variable='prometheus_rule_files')
   | holdfast.platform.prometheus_rule_files('/etc/holdfast/prometheus/rules') }}
 
-# What people and programs log in with. The name alternates with the password, so that both are good in the middle of a rotation.
+# Credentials for users and applications. The user name alternates with each password, so that both logins work during a rotation.
 __prometheus_user: "{{ lookup('holdfast.platform.user', 'prometheus/web', 'admin') }}"
 __prometheus_password: "{{ lookup('holdfast.platform.secret', 'prometheus/web') }}"
 
-# What Prometheus and its Alertmanagers have in common: who may log in, and what this host's own programs log in with.
+# Templates shared by Prometheus and Alertmanager: the allowed users, and the credentials for clients on this host.
 __prometheus_common: "{{ role_path }}/../_common/templates/"
 __prometheus_files:
-  /etc/systemd/system/prometheus.service.d/*: {effect: none}      # counts from the next start on
+  /etc/systemd/system/prometheus.service.d/*: {effect: none}      # takes effect at the next start
   /etc/default/prometheus: {effect: restart}
   /etc/prometheus/prometheus.yml: {group: prometheus, mode: "0640"}
-  /etc/holdfast/prometheus/web.yml:      # read anew for each connection
+  /etc/holdfast/prometheus/web.yml:      # reloaded for each connection
     {group: prometheus, mode: "0640", effect: none, content: "{{ lookup('ansible.builtin.template', __prometheus_common ~ 'web.yml.j2') }}"}
   /etc/holdfast/prometheus/client.yml:
     {mode: "0600", unit: null, effect: none, content: "{{ lookup('ansible.builtin.template', __prometheus_common ~ 'client.yml.j2') }}"}
 
-# How servers of the site are known, and what they know Prometheus by.
+# The CA that verifies the site's servers, and the client certificate that Prometheus presents to them.
 __prometheus_tls: "{{ {'ca_file': __prometheus_pki ~ '/ca.crt'} | combine(__prometheus_shown) }}"
 __prometheus_shown: {cert_file: "{{ __prometheus_pki }}/prometheus.crt", key_file: "{{ __prometheus_pki }}/prometheus.key"}
-__prometheus_pem: "-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----"      # an authority's secret has its key, too
+__prometheus_pem: "-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----"      # a CA secret also contains the private key
 
-# The site's own Alertmanagers, and what one logs in there with.
+# The site's own Alertmanagers and their credentials.
 __prometheus_alertmanagers: >-
   {{ lookup('holdfast.platform.hosts', 'alertmanager') | holdfast.platform.endpoints(lookup('holdfast.platform.port', 'alertmanager', 'web')) }}
 __prometheus_alertmanager_user: "{{ lookup('holdfast.platform.user', 'alertmanager/web', 'admin') if __prometheus_alertmanagers else '' }}"
 __prometheus_alertmanager_password: "{{ lookup('holdfast.platform.secret', 'alertmanager/web') if __prometheus_alertmanagers else '' }}"
 
-# Who is asked from another zone whether it serves, and by whom.
+# Members that are probed from another zone, and their probers.
 __prometheus_probes: "{{ lookup('holdfast.platform.probes') }}"
 
-# The hosts of each job, by name.
+# The host names of each job.
 __prometheus_wanted: >-
   {{ dict(prometheus_jobs | map(attribute='job') | zip(prometheus_jobs | map(attribute='hosts') | map('map', attribute='name') | map('list'))) }}
 
