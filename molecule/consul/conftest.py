@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The cluster, as this scenario's tests use it."""
+"""Fixtures and helpers for the Consul cluster of this scenario."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ import pytest
 from tests.integration.conftest import ROOT, RunningLab
 
 MEMBERS = ("data-a1", "data-b1", "data-c1")
-#: Leaves what a host has that never was a member, the binary aside.
+#: Resets a host as if it had never been a member, except for the binary.
 EMPTY = "systemctl stop consul; rm -rf /var/lib/consul/*"
 REACH = "export CONSUL_HTTP_ADDR=https://{address}:8501 CONSUL_CACERT=/etc/holdfast/ca.crt CONSUL_HTTP_TOKEN=$(cat)"
 API = """
@@ -40,48 +40,48 @@ class Consul:
 
     @cached_property
     def management(self) -> str:
-        """The token that may do everything."""
+        """The management token."""
         return self.lab.secret("consul/management")
 
     def cli(self, command: str, host: str = MEMBERS[0], *, token: str | None = None, check: bool = True) -> str:
-        """What `consul` prints on a server that asks itself, by default as its administrator."""
-        reach = REACH.format(address="127.0.0.1")
-        shown = self.management if token is None else token
-        return self.lab.run(host, f"{reach}; consul {command} 2>&1", shown, check=check).strip()
+        """Run `consul` against the local server and return its output. Uses the management token by default."""
+        environment = REACH.format(address="127.0.0.1")
+        secret = self.management if token is None else token
+        return self.lab.run(host, f"{environment}; consul {command} 2>&1", secret, check=check).strip()
 
     def api(self, path: str, method: str = "GET", body: Any = None, host: str = MEMBERS[0]) -> Any:
-        """The JSON that a server answers to its administrator; None if there is no such object."""
+        """Send an API request with the management token. Return the JSON, or None if the object does not exist."""
         request = json.dumps([f"https://127.0.0.1:8501/v1/{path}", method, body, self.management])
         return json.loads(self.lab.run(host, f"python3 -c '{API}'", request))
 
     def peers(self, host: str = MEMBERS[0]) -> dict[str, str]:
-        """What each server is, by name: leader or follower, those without a vote aside."""
+        """Return the Raft state (leader or follower) of each voter, by name."""
         lines = [line.split() for line in self.cli("operator raft list-peers", host).splitlines()[1:]]
         return {line[0]: line[3] for line in lines if line[4] == "true"}
 
     def leader(self, host: str = MEMBERS[0]) -> str:
-        """The name of the server that leads."""
+        """Return the name of the leader."""
         return next(name for name, role in self.peers(host).items() if role == "leader")
 
     def whole(self, host: str = MEMBERS[0]) -> bool:
-        """Whether all servers vote, and one leads."""
+        """Return whether all servers are voters and one is the leader."""
         return sorted(self.peers(host).values()) == ["follower", "follower", "leader"]
 
     def play(self, name: str, *options: str, tags: str = "consul") -> subprocess.CompletedProcess[str]:
-        """Run one of the site's playbooks, by default for the servers alone."""
+        """Run one of the site's playbooks, by default for the servers only."""
         return self.lab.play(ROOT / "playbooks" / f"{name}.yml", "--tags", tags, *options)
 
     def resolves(self, name: str, host: str) -> set[str]:
-        """The addresses that an ordinary application on a host finds for a name."""
+        """Return the addresses that a name resolves to through a host's system resolver."""
         return {line.split()[0] for line in self.lab.run(host, f"getent ahostsv4 {name}", check=False).splitlines()}
 
 
-# One per file of tests, since a rotation changes the management token.
+# Module scope, because a rotation changes the management token.
 @pytest.fixture(scope="module")
 def consul(lab: RunningLab) -> Consul:
     return Consul(lab)
 
 
 def shop(consul: Consul) -> str:
-    """The token that the program on app-c1 finds in its file."""
+    """Return the token in the credential file of the shop application on app-c1."""
     return str(json.loads(consul.lab.run("app-c1", "cat /etc/shop/consul.json"))["password"])

@@ -1,3 +1,3 @@
 ---
-- name: Run the whole site
+- name: Deploy the site
   ansible.builtin.import_playbook: ../../playbooks/site.yml

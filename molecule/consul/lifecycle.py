@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Every type of object that a site can declare in Consul, at each stage of its life. NAME stands for its name."""
+"""Every type of object that a site can declare in Consul, at each lifecycle stage. NAME is a name placeholder."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ from collections.abc import Callable
 from dataclasses import dataclass
 from typing import Any
 
-#: Each stage: which of a row's three declarations is in force, and the name. The last stage declares nothing.
+#: For each stage: which of a row's three declarations applies, and the object name. The last stage declares nothing.
 STAGES = {
     "created": (0, "till"),
     "changed": (1, "till"),
@@ -23,10 +23,10 @@ READ, WRITE = 'key_prefix "NAME/" { policy = "read" }', 'key_prefix "NAME/" { po
 
 @dataclass(frozen=True)
 class Row:
-    """One object: its variable, its key there (none in a list), and its path in the API.
+    """One object: its variable, its key in that variable (empty for a list), and its API path.
 
-    stages has a declaration and what Consul must then hold, three times. In what it must hold, None means unset. A
-    stage that is None does not declare the object.
+    `stages` has three pairs of a declaration and the expected state in Consul. In the expected state, None means unset.
+    A stage that is None does not declare the object.
     """
 
     variable: str
@@ -36,7 +36,7 @@ class Row:
 
 
 def entry(kind: str, name: str, *stages: dict[str, Any] | tuple[dict[str, Any], dict[str, Any]] | None) -> Row:
-    """A configuration entry. Unless a stage is a pair, Consul must hold it as it is declared."""
+    """Return the row for a configuration entry. Unless a stage is a pair, the expected state is the declaration."""
     head = {"Kind": kind} if kind == "mesh" else {"Kind": kind, "Name": name}
     pairs = [stage if stage is None or isinstance(stage, tuple) else (stage, stage) for stage in stages]
     return Row(
@@ -102,7 +102,7 @@ ROWS = [
           {"TransparentProxy": {"MeshDestinationsOnly": True}},
           {"TransparentProxy": {"MeshDestinationsOnly": False}, "HTTP": {"SanitizeXForwardedClientCert": True}},
           ({}, {"HTTP": None})),
-    # At the third stage the protocol and the subsets go in the same run as the router and the splitter that need them.
+    # The third stage removes the protocol and the subsets in the same run as the router and splitter that need them.
     entry("service-defaults", "NAME",
           {**HTTP, "Meta": {"team": "a"}, "UpstreamConfig": {"Defaults": ZEROS}},
           ({"Protocol": "HTTP2", "Meta": {"team": "b"},
@@ -146,49 +146,51 @@ def _named(value: Any, name: str) -> Any:
 
 
 def variables(stage: str) -> dict[str, Any]:
-    """The site's variables at a stage. The policy and the token of the shop stay."""
+    """Return the site's variables at a stage. The shop's policy and token are always declared."""
     number, name = STAGES[stage]
-    found: dict[str, Any] = {row.variable: {} if row.key else [] for row in ROWS}
-    found["consul_policies"]["shop"] = {"rules": 'key_prefix "shop/" { policy = "read" }'}
-    found["consul_tokens"]["shop"] = {"secret": "consul/shop", "policies": ["shop"]}
+    result: dict[str, Any] = {row.variable: {} if row.key else [] for row in ROWS}
+    result["consul_policies"]["shop"] = {"rules": 'key_prefix "shop/" { policy = "read" }'}
+    result["consul_tokens"]["shop"] = {"secret": "consul/shop", "policies": ["shop"]}
     for row in ROWS:
         declared = None if number is None else row.stages[number]
         if declared and row.key:
-            found[row.variable][row.key] = declared[0]
+            result[row.variable][row.key] = declared[0]
         elif declared:
-            found[row.variable].append(declared[0])
-    return dict(_named(found, name))
+            result[row.variable].append(declared[0])
+    return dict(_named(result, name))
 
 
 def _holds(live: Any, expected: Any, key: str = "") -> bool:
     if expected is None:
         return live in (None, "", [], {})
     if isinstance(expected, dict):
-        return isinstance(live, dict) and all(_holds(live.get(key), one, key) for key, one in expected.items())
+        return isinstance(live, dict) and all(_holds(live.get(key), item, key) for key, item in expected.items())
     if isinstance(expected, list):
         return isinstance(live, list) and len(live) == len(expected) and all(map(_holds, live, expected))
     return str(live).startswith(expected) if key == "Description" else bool(live == expected)
 
 
 def _read(get: Callable[[str], Any], row: Row, name: str) -> Any:
-    found = get(row.path.replace("NAME", name))
-    if not isinstance(found, list):
-        return found
-    own = (
-        one for one in found if name in (one.get("Name"), one.get("Description", "").partition(" ")[0]) or "Key" in one
+    response = get(row.path.replace("NAME", name))
+    if not isinstance(response, list):
+        return response
+    matching = (
+        item
+        for item in response
+        if name in (item.get("Name"), item.get("Description", "").partition(" ")[0]) or "Key" in item
     )
-    one = next(own, None)
-    return get(f"acl/policy/{one['ID']}") if one and row.path == "acl/policies" else one
+    item = next(matching, None)
+    return get(f"acl/policy/{item['ID']}") if item and row.path == "acl/policies" else item
 
 
 def differences(get: Callable[[str], Any], stage: str) -> list[str]:
-    """What Consul holds in another way than it must at a stage. get reads a path of the API."""
+    """Return the differences between Consul and the expected state at a stage. `get` reads an API path."""
     number, name = STAGES[stage]
-    found = []
+    mismatches = []
     for row in ROWS:
         declared, live = None if number is None else row.stages[number], _read(get, row, name)
         if not (_holds(live, _named(declared[1], name)) if declared else live is None):
-            found.append(f"{row.path}: {live}")
+            mismatches.append(f"{row.path}: {live}")
         if stage == "renamed" and "NAME" in row.path + row.key and (old := _read(get, row, "till")):
-            found.append(f"{row.path} under its old name: {old}")
-    return found
+            mismatches.append(f"{row.path} under its old name: {old}")
+    return mismatches

@@ -1,6 +1,6 @@
 ---
-# Consul across three zones: it forms, survives its leader, refuses to lose its majority, and comes back from a copy.
-# Its program is built when the machine has none: `make mirror NAMES=consul` takes some minutes.
+# Consul across three zones: bootstrap, leader failover, quorum protection, and restore from a backup.
+# The binary is built if this machine lacks it: `make mirror NAMES=consul` takes a few minutes.
 scenario:
   name: consul
   test_sequence:

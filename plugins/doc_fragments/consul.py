@@ -6,20 +6,20 @@ from __future__ import annotations
 
 
 class ModuleDocFragment:
-    """Options of every module that talks to Consul."""
+    """Options shared by all modules that connect to Consul."""
 
     DOCUMENTATION = r"""
 options:
   members:
-    description: Names of the servers, and the base URL of each one's interface, such as V(https://10.77.1.11:8501).
+    description: The API base URL of each server, by name, such as V(https://10.77.1.11:8501).
     type: dict
     required: true
   ca:
-    description: File of the authorities that the servers' certificates are checked against.
+    description: File with the CA certificates that the servers are verified against.
     type: path
     required: true
   tokens:
-    description: Management tokens that may be in force, today's first.
+    description: Management tokens that may be valid, the current one first.
     type: list
     elements: str
     default: []

@@ -7,16 +7,16 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 name: consul_lock
-short_description: The path of a lock file that names a given version of Consul
+short_description: Get the path of a lock file that pins a given Consul version
 version_added: 0.1.0
 author: [Holdfast founders (@holdfast)]
 description:
-  - A new member needs the version that its cluster runs, also when the site's lock file already names the next one.
-  - Returns the site's lock file if it names that version. Otherwise the version is looked for in the mirror, as the
-    site's or the collection's lock file would have fetched it, and a temporary lock file is returned.
+  - A new member needs the version that its cluster runs, even if the site's lock file already pins the next one.
+  - Returns the site's lock file if it pins that version. Otherwise searches the mirror for that version, as the site's
+    or the collection's lock file would have downloaded it, and returns a temporary lock file.
 options:
   _terms:
-    description: The version.
+    description: The Consul version.
     type: list
     elements: str
     required: true
@@ -26,7 +26,7 @@ options:
     vars:
       - name: mirror_lock
   directory:
-    description: The mirror on the controller.
+    description: The mirror directory on the controller.
     type: path
     vars:
       - name: mirror_directory
@@ -41,7 +41,7 @@ EXAMPLES = r"""
 
 RETURN = r"""
 _raw:
-  description: The path.
+  description: The path of the lock file.
   type: list
   elements: str
 """
@@ -73,7 +73,7 @@ class LookupModule(LookupBase):
 
 
 def naming(version: str, site: Path, directory: Path, scratch: Path) -> Path:
-    """Return a lock file for the version. Raises AnsibleError if it is not the site's and the mirror lacks it."""
+    """Return a lock file for the version. Raises AnsibleError if the site does not pin it and the mirror lacks it."""
     (locked,) = lock.load(site).chosen(["consul"])
     if locked.version == version:
         return site
@@ -86,6 +86,6 @@ def naming(version: str, site: Path, directory: Path, scratch: Path) -> Path:
         if archives:
             return Path(file.name)
     raise AnsibleError(
-        f"this host needs Consul {version}, which the cluster runs, but {site} names {locked.version} and the mirror "
-        f"has no {version}. Name {version} in the lock file, fill the mirror and run again. Upgrade afterwards"
+        f"this host needs Consul {version}, which the cluster runs, but {site} pins {locked.version} and the mirror "
+        f"has no {version}. Pin {version} in the lock file, populate the mirror and rerun. Upgrade afterward"
     )

@@ -1,39 +1,40 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Look up what a host has to tell Consul's catalogue."""
+"""Look up the services that a host registers in the Consul catalog."""
 
 from __future__ import annotations
 
 DOCUMENTATION = r"""
 name: consul_services
-short_description: The services of this host, as Consul defines services
+short_description: Get the Consul service definitions for this host
 version_added: 0.1.0
 author: [Holdfast founders (@holdfast)]
 description:
-  - Takes the site's services on this host whose descriptor has C(login) or C(probe). The port is where programs log in.
-  - Each has a check every 10 seconds, C(probe) over HTTPS. Where there is none, or it wants a password, the port has to
-    take connections.
-  - Services of one's own come on top, and count when both have a name. Their checks start as passing, unless
-    they have C(status) or C(ttl).
+  - Includes the site's services on this host whose descriptor has C(login) or C(probe). Each is registered with its
+    client port.
+  - Each has a health check that requests C(probe) over HTTPS every 10 seconds. If there is no probe, or the probe needs
+    a password, a TCP check of the port is used instead.
+  - Custom services are added, and override site services of the same name. Their checks start as passing, unless they
+    have C(status) or C(ttl).
 options:
   _terms:
-    description: Services of one's own by name, as Consul defines them.
+    description: Custom Consul service definitions, by name.
     type: list
     elements: dict
     required: true
   host:
-    description: This host, as P(holdfast.platform.hosts#lookup) gives it.
+    description: This host, as returned by P(holdfast.platform.hosts#lookup).
     type: dict
     required: true
   token:
-    description: The token that registers them.
+    description: The ACL token that registers the services.
     type: str
     default: ""
 """
 
 EXAMPLES = r"""
-- name: Show what this host offers
+- name: Show the services of this host
   ansible.builtin.debug:
     msg: "{{ lookup('holdfast.platform.consul_services', {}, host=self) | map(attribute='name') }}"
   vars:
@@ -71,47 +72,50 @@ class LookupModule(LookupBase):
         """Return a list that holds the list of services."""
         self.set_options(var_options=variables, direct=kwargs)
         if len(terms) != 1 or not isinstance(terms[0], Mapping):
-            raise AnsibleError("give one mapping of services")
+            raise AnsibleError("expected one mapping of services")
         try:
             catalogue = services_catalogue.load(check=False)
             inventory = Inventory(variables or {}, self._templar)
             overrides = inventory.overrides()
-            found = {}
+            services = {}
             for service in inventory.carried(catalogue):
                 ports = {port: catalogue.port(service.name, port, overrides) for port in service.ports}
-                if service.name != OWN and (offered := offer(service, self.get_option("host"), ports)):
-                    found[service.name] = offered
+                if service.name != OWN and (generated := offer(service, self.get_option("host"), ports)):
+                    services[service.name] = generated
         except InvalidError as error:
             raise AnsibleError(str(error)) from error
         token = {"token": self.get_option("token")} if self.get_option("token") else {}
-        found |= {name: starting_healthy(given) for name, given in terms[0].items()}
-        return [[{"name": name, **token, **given} for name, given in sorted(found.items())]]
+        services |= {name: starting_healthy(definition) for name, definition in terms[0].items()}
+        return [[{"name": name, **token, **definition} for name, definition in sorted(services.items())]]
 
 
 def starting_healthy(service: Mapping[str, Any]) -> dict[str, Any]:
-    """Let checks pass until their first result. Consul starts them as critical, so each restart of an agent would take
-    its services out of DNS for up to one interval. The agent remembers the state of a TTL check."""
+    """Make a service's checks start as passing.
+
+    Consul starts them as critical, so each agent restart would remove the service from DNS for up to one interval. TTL
+    checks are left alone, because the agent persists their state.
+    """
 
     def passing(check: Any) -> Any:
         return {"status": "passing", **check} if isinstance(check, Mapping) and "ttl" not in check else check
 
-    found = dict(service)
-    if found.get("check"):
-        found["check"] = passing(found["check"])
-    if isinstance(found.get("checks"), list):
-        found["checks"] = [passing(check) for check in found["checks"]]
-    return found
+    result = dict(service)
+    if result.get("check"):
+        result["check"] = passing(result["check"])
+    if isinstance(result.get("checks"), list):
+        result["checks"] = [passing(check) for check in result["checks"]]
+    return result
 
 
 def offer(service: services_catalogue.Service, host: Mapping[str, str], ports: Mapping[str, int]) -> dict[str, Any]:
-    """Return a service of the site as Consul defines it; nothing for one that nobody asks for anything.
+    """Return the Consul definition of a site service; empty if the service has neither a login nor a probe.
 
     ports: the numbers of the service's ports, by name.
     """
     entry, probe = service.login or service.probe, service.probe
     if entry is None:
         return {}
-    # Until the first look the member counts as one that serves: or names would be empty while Consul's servers restart.
+    # The check passes until its first result. Otherwise, DNS answers would be empty while the Consul servers restart.
     check = {"name": "serves", "interval": "10s", "timeout": "5s", "status": "passing"}
     if probe and not any(metrics.port == probe.port and metrics.user for metrics in service.metrics):
         check["http"] = f"https://{host['address']}:{ports[probe.port]}{probe.path}"

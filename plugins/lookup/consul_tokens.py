@@ -1,19 +1,19 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Look up the tokens of Consul that secrets stand for."""
+"""Look up Consul ACL tokens and their secrets."""
 
 from __future__ import annotations
 
 DOCUMENTATION = r"""
 name: consul_tokens
-short_description: Tokens of Consul, with the values that it has to accept now
+short_description: Get Consul ACL tokens with their currently valid secrets
 version_added: 0.1.0
 author: [Holdfast founders (@holdfast)]
 description:
-  - Takes tokens by name. Each names its C(secret), which has the alphabet C(uuid), and what it allows, C(policies),
-    C(roles) and C(services) (those that it may register and find). Each of these lists may be a text as well.
-  - In the middle of a rotation there is a token with the old value and one with the new one.
+  - Takes tokens by name. Each has a C(secret) with the alphabet C(uuid), and is granted C(policies), C(roles) and
+    C(services) (service identities, for registration and discovery). Each of these lists can also be a string.
+  - During a rotation, there is one token with the old secret and one with the new secret.
 options:
   _terms:
     description: The mapping of tokens.
@@ -23,7 +23,7 @@ options:
 """
 
 EXAMPLES = r"""
-- name: Show which tokens there are
+- name: List the token names
   ansible.builtin.debug:
     msg: "{{ lookup('holdfast.platform.consul_tokens', tokens) | map(attribute='name') }}"
   vars:
@@ -33,7 +33,7 @@ EXAMPLES = r"""
 RETURN = r"""
 _raw:
   description:
-    - One item, the list of tokens as M(holdfast.platform.consul_state) takes them.
+    - One item, the list of tokens in the format of M(holdfast.platform.consul_state).
   type: list
   elements: list
 """
@@ -61,31 +61,36 @@ class LookupModule(LookupBase):
         """Return a list that holds the list of tokens."""
         self.set_options(var_options=variables, direct=kwargs)
         if len(terms) != 1 or not isinstance(terms[0], Mapping):
-            raise AnsibleError("give one mapping of tokens")
+            raise AnsibleError("expected one mapping of tokens")
         with reader(variables or {}, self._templar, self._loader) as read:
-            return [[_token(str(name), given or {}, read(_path(name, given))) for name, given in terms[0].items()]]
+            return [
+                [
+                    _token(str(name), definition or {}, read(_path(name, definition)))
+                    for name, definition in terms[0].items()
+                ]
+            ]
 
 
-def _path(name: str, given: Any) -> str:
-    if not isinstance(given, Mapping) or not given.get("secret"):
-        raise SecretsError(f"consul_tokens.{name}.secret: has to name a secret, <owner>/<name>")
-    return str(given["secret"])
+def _path(name: str, definition: Any) -> str:
+    if not isinstance(definition, Mapping) or not definition.get("secret"):
+        raise SecretsError(f"consul_tokens.{name}.secret: must name a secret as <owner>/<name>")
+    return str(definition["secret"])
 
 
-def _token(name: str, given: Mapping[str, Any], secret: Secret) -> dict[str, Any]:
+def _token(name: str, definition: Mapping[str, Any], secret: Secret) -> dict[str, Any]:
     where = f"consul_tokens.{name}"
-    unknown = sorted(set(given) - {"secret", *GRANTS})
+    unknown = sorted(set(definition) - {"secret", *GRANTS})
     if unknown:
-        raise SecretsError(f"{where}.{unknown[0]}: is not known; a token has secret, {', '.join(GRANTS)}")
+        raise SecretsError(f"{where}.{unknown[0]}: unknown key; a token takes secret, {', '.join(GRANTS)}")
     policy = secret.policy
     if policy is not None and (policy.alphabet != "uuid" or policy.rotation == "alternate"):
         raise SecretsError(
-            f"{where}.secret: Consul's tokens are UUIDs, of which it knows several at once: declare {given['secret']} "
-            "with `alphabet: uuid` and `rotation: dual`"
+            f"{where}.secret: Consul tokens are UUIDs, and several can be valid at once: declare "
+            f"{definition['secret']} with `alphabet: uuid` and `rotation: dual`"
         )
     return {
         "name": name,
         "secrets": rotation.passwords(secret),
         "former": [secret.retired] if secret.retired is not None else [],
-        **{key: words(given.get(key) or [], f"{where}.{key}") for key in GRANTS},
+        **{key: words(definition.get(key) or [], f"{where}.{key}") for key in GRANTS},
     }

@@ -12,21 +12,21 @@ version_added: 0.1.0
 author:
   - Holdfast founders (@holdfast)
 description:
-  - Asks every server, and fails with all that is wrong. Changes nothing.
-  - Declared servers that are missing, down, without a vote or behind; servers that nobody declared; no leader; several
-    versions; gossip keys that differ; keys that anybody may read.
+  - Queries every server, and fails with a list of all problems. Changes nothing.
+  - Detects declared servers that are missing, down, non-voting or lagging; undeclared servers; a missing leader; mixed
+    versions; mismatched gossip keys; and keys that are readable without a token.
 extends_documentation_fragment:
   - holdfast.platform.consul
 attributes:
   check_mode:
     support: full
-    description: It only reads.
+    description: The module is read-only.
   diff_mode:
     support: none
-    description: It only reads.
+    description: The module is read-only.
 options:
   upgrading:
-    description: Whether the servers may have several versions.
+    description: Whether to allow servers to run different versions.
     type: bool
     default: false
 """
@@ -41,12 +41,12 @@ EXAMPLES = r"""
 
 RETURN = r"""
 problems:
-  description: What is wrong, in words.
+  description: A description of each problem.
   type: list
   elements: str
   returned: always
 leader:
-  description: Who leads; empty when nobody does.
+  description: The name of the leader; empty if there is none.
   type: str
   returned: always
 versions:
@@ -65,40 +65,40 @@ from ansible_collections.holdfast.platform.plugins.module_utils._consul.client i
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
 from ansible_collections.holdfast.platform.plugins.module_utils._host.wait import until
 
-#: Seconds for which a trouble may last before it is one: a server that has just started trails the leader.
+#: Seconds that a problem must persist to be reported, because a server that has just started lags behind the leader.
 PATIENCE = 15
 
 
-def check(given: dict[str, Any]) -> dict[str, Any]:
-    """Ask once: what is wrong, who leads, and the servers' versions."""
-    access = cluster.Access(given["ca"], given["tokens"])
-    reading, more = cluster.read(given["members"], access), rules.More()
-    living = [url for name, url in given["members"].items() if name not in reading.silent]
+def check(params: dict[str, Any]) -> dict[str, Any]:
+    """Check the cluster once, and return the problems, the leader and the server versions."""
+    access = cluster.Access(params["ca"], params["tokens"])
+    view, security = cluster.read(params["members"], access), rules.More()
+    reachable_urls = [url for name, url in params["members"].items() if name not in view.silent]
     problems = []
-    if not reading.error:
+    if not view.error:
         try:
-            with access.client(living) as client, Client(living, ca=access.ca) as stranger:
+            with access.client(reachable_urls) as client, Client(reachable_urls, ca=access.ca) as anonymous:
                 cluster.admitted(client, access.tokens)
-                more = rules.read(client, stranger)
+                security = rules.read(client, anonymous)
         except Failed as error:
             problems.append(str(error))
-    problems = [*rules.judge(given["members"], reading, more, upgrading=given["upgrading"]), *problems]
-    versions = {name: server.version for name, server in reading.servers.items()}
-    return {"problems": problems, "leader": reading.leader, "versions": versions}
+    problems = [*rules.judge(params["members"], view, security, upgrading=params["upgrading"]), *problems]
+    versions = {name: server.version for name, server in view.servers.items()}
+    return {"problems": problems, "leader": view.leader, "versions": versions}
 
 
 def main() -> None:
     options = {**ACCESS, "upgrading": {"type": "bool", "default": False}}
     module = AnsibleModule(argument_spec=options, supports_check_mode=True)
-    told: dict[str, Any] = {}
+    result: dict[str, Any] = {}
 
-    def look() -> list[str]:
-        told.update(check(module.params))
-        return list(told["problems"])
+    def poll() -> list[str]:
+        result.update(check(module.params))
+        return list(result["problems"])
 
-    if problems := until(look, PATIENCE, 1):
-        module.fail_json(msg=f"Consul: {'; '.join(problems)}", **told)
-    module.exit_json(changed=False, **told)
+    if problems := until(poll, PATIENCE, 1):
+        module.fail_json(msg=f"Consul: {'; '.join(problems)}", **result)
+    module.exit_json(changed=False, **result)
 
 
 if __name__ == "__main__":

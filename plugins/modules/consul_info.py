@@ -13,19 +13,19 @@ author:
   - Holdfast founders (@holdfast)
 description:
   - A host with data keeps its version. A new member gets the version that the servers run, and the first members of a
-    cluster get that of the lock file.
-  - With O(upgrade=true) it fails for a downgrade of servers, for a jump of more than two release series, and for
-    agents that would be newer than the servers.
+    cluster get the version in the lock file.
+  - With O(upgrade=true), fails if the upgrade would downgrade servers, advance more than two release series, or make
+    agents newer than the servers.
 attributes:
   check_mode:
     support: full
-    description: It only reads.
+    description: The module is read-only.
   diff_mode:
     support: none
-    description: It only reads.
+    description: The module is read-only.
 options:
   members:
-    description: The base URL of each server by its name, such as V(https://10.77.1.11:8501).
+    description: The API base URL of each server, by name, such as V(https://10.77.1.11:8501).
     type: dict
     required: true
   ca:
@@ -33,7 +33,7 @@ options:
     type: path
     default: /etc/holdfast/ca.crt
   kind:
-    description: What this host runs.
+    description: Whether this host runs a server or a client agent.
     type: str
     choices: [server, agent]
     required: true
@@ -57,11 +57,11 @@ EXAMPLES = r"""
 
 RETURN = r"""
 install:
-  description: The version to install. Empty if the host has that version, and its binary works.
+  description: The version to install. Empty if that version is already installed and its binary runs.
   type: str
   returned: without O(upgrade)
 anonymous_services:
-  description: Services that were registered at this host's agent without a token, if the agent still allows that.
+  description: Services that were registered with this host's agent without a token, if the agent still allows that.
   type: list
   elements: str
   returned: without O(upgrade)
@@ -80,21 +80,21 @@ from ansible_collections.holdfast.platform.plugins.module_utils._consul import i
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
 
 
-def inspect(given: dict[str, Any]) -> dict[str, Any]:
-    """Decide what a plain run installs."""
-    server = given["kind"] == "server"
-    wanted = installation.held_version(server=server) or releases.for_new_member(
-        given["version"], releases.running(given["members"], given["ca"]), server=server
+def inspect(params: dict[str, Any]) -> dict[str, Any]:
+    """Determine the version that a normal deploy installs."""
+    server = params["kind"] == "server"
+    required = installation.held_version(server=server) or releases.for_new_member(
+        params["version"], releases.running(params["members"], params["ca"]), server=server
     )
-    install = "" if wanted == installation.version() and installation.works() else wanted
+    install = "" if required == installation.version() and installation.works() else required
     return {"install": install, "anonymous_services": [] if server else installation.anonymous_services()}
 
 
-def check_upgrade(given: dict[str, Any]) -> dict[str, Any]:
+def check_upgrade(params: dict[str, Any]) -> dict[str, Any]:
     """Raise Failed if the upgrade is not supported."""
-    members = releases.running(given["members"], given["ca"])
-    refusals = releases.server_refusals if given["kind"] == "server" else releases.agent_refusals
-    if reasons := refusals(given["version"], members):
+    members = releases.running(params["members"], params["ca"])
+    refusals = releases.server_refusals if params["kind"] == "server" else releases.agent_refusals
+    if reasons := refusals(params["version"], members):
         raise Failed(f"Nothing was upgraded: {'; '.join(reasons)}")
     return {"running": {member.name: member.version for member in members}}
 

@@ -7,50 +7,50 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: consul_member
-short_description: Form a Consul cluster, or take a server or an agent out of it
+short_description: Bootstrap a Consul cluster, or remove a server or an agent from it
 version_added: 0.1.0
 author:
   - Holdfast founders (@holdfast)
 description:
-  - With O(state=formed), called on all servers of a new cluster at once, they begin together. A server that knows of a
-    cluster is left as it is.
-  - With O(state=absent) the others forget a server or an agent that was stopped or is dead.
+  - O(state=formed) bootstraps a new cluster and must run on all its servers at once. A server that already belongs to a
+    cluster is left unchanged.
+  - O(state=absent) removes a stopped or dead server or agent from the cluster.
 extends_documentation_fragment:
   - holdfast.platform.consul
 attributes:
   check_mode:
     support: full
-    description: Says what would be done.
+    description: Reports what would change.
   diff_mode:
     support: none
     description: There is nothing to compare.
 options:
   name:
-    description: The server or agent.
+    description: The node name of the server or agent.
     type: str
     required: true
   kind:
-    description: What O(state=absent) removes. With V(agent), the name of a server changes nothing.
+    description: The kind of member that O(state=absent) removes. With V(agent), naming a server changes nothing.
     type: str
     choices: [server, agent]
     default: server
   state:
-    description: What is to be.
+    description: Whether to bootstrap the cluster or to remove the member.
     type: str
     choices: [formed, absent]
     required: true
   unit:
-    description: The unit that runs the server.
+    description: The systemd unit of the server.
     type: str
     default: consul.service
   timeout:
-    description: Seconds until somebody has to lead, or the others have to forget the server.
+    description: Seconds to wait for a leader, or for the removal to complete.
     type: int
     default: 120
 """
 
 EXAMPLES = r"""
-- name: Take a dead server out of the cluster
+- name: Remove a dead server from the cluster
   holdfast.platform.consul_member:
     state: absent
     name: data-b1
@@ -62,11 +62,11 @@ EXAMPLES = r"""
 
 RETURN = r"""
 leader:
-  description: Who leads.
+  description: The name of the leader.
   type: str
   returned: with O(state=absent)
 servers:
-  description: The servers that the cluster has now.
+  description: The servers that remain in the cluster.
   type: list
   elements: str
   returned: with O(state=absent)
@@ -82,41 +82,41 @@ from ansible_collections.holdfast.platform.plugins.module_utils._host.run import
 from ansible_collections.holdfast.platform.plugins.module_utils._host.wait import until
 
 
-def form(given: dict[str, Any], access: cluster.Access, *, check: bool) -> dict[str, Any]:
-    answer = cluster.ask(given["members"][given["name"]], access)
-    if isinstance(answer, cluster.Answer) and answer.peers:
+def form(params: dict[str, Any], access: cluster.Access, *, check: bool) -> dict[str, Any]:
+    status = cluster.ask(params["members"][params["name"]], access)
+    if isinstance(status, cluster.Answer) and status.peers:
         return {"changed": False}
     if not check:
-        founding.found(given["unit"], len(given["members"]))
-        founding.wait(given["members"], access, given["timeout"])
+        founding.found(params["unit"], len(params["members"]))
+        founding.wait(params["members"], access, params["timeout"])
     return {"changed": True}
 
 
-def remove(given: dict[str, Any], access: cluster.Access, *, check: bool) -> dict[str, Any]:
-    others = {name: url for name, url in given["members"].items() if name != given["name"]}
-    # When it has led until now, the others are choosing.
+def remove(params: dict[str, Any], access: cluster.Access, *, check: bool) -> dict[str, Any]:
+    others = {name: url for name, url in params["members"].items() if name != params["name"]}
+    # If the removed server was the leader, an election is in progress.
     until(lambda: cluster.read(others, access).error, 0 if check else 30, 1)
-    reading = cluster.read(others, access)
-    leaving.check(given["name"], reading)
-    changed = given["name"] in reading.servers
+    view = cluster.read(others, access)
+    leaving.check(params["name"], view)
+    changed = params["name"] in view.servers
     if not check:
-        living = [url for name, url in others.items() if name not in reading.silent]
-        with access.client(living) as client:
+        reachable_urls = [url for name, url in others.items() if name not in view.silent]
+        with access.client(reachable_urls) as client:
             cluster.admitted(client, access.tokens)
-            changed = leaving.leave(client, given["name"], given["timeout"])
-        reading = cluster.read(others, access)
-    servers = sorted(set(reading.servers) - {given["name"]})
-    return {"changed": changed, "leader": reading.leader, "servers": servers}
+            changed = leaving.leave(client, params["name"], params["timeout"])
+        view = cluster.read(others, access)
+    servers = sorted(set(view.servers) - {params["name"]})
+    return {"changed": changed, "leader": view.leader, "servers": servers}
 
 
-def remove_agent(given: dict[str, Any], access: cluster.Access, *, check: bool) -> dict[str, Any]:
-    reading = cluster.read(given["members"], access)
-    if reading.error:
-        raise Failed(f"{given['name']} was not removed: {reading.error}")
-    with access.client([url for name, url in given["members"].items() if name not in reading.silent], 30) as client:
+def remove_agent(params: dict[str, Any], access: cluster.Access, *, check: bool) -> dict[str, Any]:
+    view = cluster.read(params["members"], access)
+    if view.error:
+        raise Failed(f"{params['name']} was not removed: {view.error}")
+    with access.client([url for name, url in params["members"].items() if name not in view.silent], 30) as client:
         cluster.admitted(client, access.tokens)
-        changed = leaving.remove_agent(client, given["name"], given["timeout"], check_only=check)
-    return {"changed": changed, "leader": reading.leader, "servers": sorted(reading.servers)}
+        changed = leaving.remove_agent(client, params["name"], params["timeout"], check_only=check)
+    return {"changed": changed, "leader": view.leader, "servers": sorted(view.servers)}
 
 
 def main() -> None:
@@ -131,10 +131,10 @@ def main() -> None:
         },
         supports_check_mode=True,
     )
-    given = module.params
-    act = form if given["state"] == "formed" else {"server": remove, "agent": remove_agent}[given["kind"]]
+    params = module.params
+    action = form if params["state"] == "formed" else {"server": remove, "agent": remove_agent}[params["kind"]]
     try:
-        module.exit_json(**act(given, cluster.Access(given["ca"], given["tokens"]), check=module.check_mode))
+        module.exit_json(**action(params, cluster.Access(params["ca"], params["tokens"]), check=module.check_mode))
     except Failed as error:
         module.fail_json(msg=str(error))
 

@@ -7,13 +7,14 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: consul_resolver
-short_description: Make a host use its DNS forwarder for names below consul
+short_description: Make a host resolve .consul names through its DNS forwarder
 version_added: 0.1.0
 author:
   - Holdfast founders (@holdfast)
 description:
-  - Makes the forwarder the first name server in C(/etc/resolv.conf), unless that is a link. Warns of C(options rotate).
-  - With O(state=verified) it looks up C(consul.service.consul), and fails with the cause.
+  - Makes the forwarder the first name server in C(/etc/resolv.conf), unless that file is a symlink. Warns about
+    C(options rotate).
+  - O(state=verified) resolves C(consul.service.consul), and reports the cause if that fails.
 attributes:
   check_mode:
     support: full
@@ -34,7 +35,7 @@ options:
 """
 
 EXAMPLES = r"""
-- name: Check that names below consul resolve
+- name: Check that .consul names resolve
   holdfast.platform.consul_resolver:
     address: 127.0.0.55
     state: verified
@@ -42,7 +43,7 @@ EXAMPLES = r"""
 
 RETURN = r"""
 resolved:
-  description: Whether systemd-resolved owns C(/etc/resolv.conf).
+  description: Whether systemd-resolved manages C(/etc/resolv.conf).
   type: bool
   returned: success
 """
@@ -59,10 +60,10 @@ UNIT = "holdfast-consul-names.service"
 
 
 def verify(address: str) -> list[str]:
-    """Return what is wrong with the lookup of the servers' name."""
+    """Return the problems with resolving the DNS name of the Consul servers."""
     problems = resolver.problems(address)
     if run(["systemctl", "is-active", "--quiet", UNIT], check=False).status:
-        problems.append(f"{UNIT} is not running. Run the site with the tag consul_names")
+        problems.append(f"{UNIT} is not running. Deploy with the tag consul_names")
     try:
         socket.getaddrinfo(NAME, None, socket.AF_INET)
     except OSError as error:
@@ -88,8 +89,8 @@ def main() -> None:
             changed = resolver.put_first(address, check=module.check_mode)
         except OSError as error:
             module.fail_json(msg=f"cannot add `nameserver {address}` to {resolver.FILE}: {error.strerror}")
-        for obstacle in resolver.obstacles(address):
-            module.warn(obstacle)
+        for problem in resolver.obstacles(address):
+            module.warn(problem)
     module.exit_json(changed=changed, resolved=resolver.is_resolved())
 
 

@@ -7,56 +7,56 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: consul_restore
-short_description: Bring a Consul cluster to the state of a copy
+short_description: Restore a Consul cluster from a backup
 version_added: 0.1.0
 author:
   - Holdfast founders (@holdfast)
 description:
-  - Steps of the verb C(restore) of the role C(consul), each of which can be run again.
-  - The cluster runs all the time. What it held before is kept in a file on the host that does it.
+  - Performs the steps of the C(restore) operation of the C(consul) role. Each step is safe to rerun.
+  - The cluster stays online. Its previous state is saved to a file on the host that runs the module.
 extends_documentation_fragment:
   - holdfast.platform.consul
 attributes:
   check_mode:
     support: full
-    description: The copy is read and checked. Nothing else is done.
+    description: Downloads and verifies the backup, but does not restore it.
   diff_mode:
     support: none
-    description: A copy has no diff.
+    description: A restore has no diff.
 options:
   state:
     description:
-      - V(prepared) fetches the copy and checks it.
-      - V(restored) restores it and ends all sessions. Today's tokens, roles and policies stay as they are.
+      - V(prepared) downloads and verifies the backup.
+      - V(restored) restores the backup and destroys all sessions. Current tokens, roles and policies are preserved.
     type: str
     choices: [prepared, restored]
     required: true
   settings:
-    description: File with the settings of the service's copies.
+    description: The service's backup settings file.
     type: path
     required: true
   copy:
-    description: The copy, as M(holdfast.platform.restic) has chosen it.
+    description: The backup to restore, as selected by M(holdfast.platform.restic).
     type: dict
     required: true
   named:
     description:
-      - Whether somebody chose the backup by ID or time. If not, V(prepared) fails when the repositories hold backups of
-        more than one cluster.
+      - Whether the backup was selected explicitly, by ID or time. If not, V(prepared) fails when the repositories
+        contain backups of more than one cluster.
     type: bool
     default: true
   token:
-    description: A word for this restore, for the name of the file with what was there before.
+    description: An identifier for this restore, used in the name of the file that holds the previous state.
     type: str
     required: true
   timeout:
-    description: Seconds until somebody has to lead.
+    description: Seconds to wait for a leader.
     type: int
     default: 120
 """
 
 EXAMPLES = r"""
-- name: Fetch and check the copy
+- name: Download and verify the backup
   holdfast.platform.consul_restore:
     state: prepared
     settings: /etc/holdfast/backup/consul/settings.json
@@ -70,21 +70,21 @@ EXAMPLES = r"""
 
 RETURN = r"""
 figures:
-  description: What the manifest says of the copy, such as C(index) and C(keys).
+  description: Statistics from the backup's manifest, such as C(index) and C(keys).
   type: dict
   returned: with O(state=prepared)
 aside:
-  description: Where the state of before is kept.
+  description: The path of the snapshot of the previous state.
   type: str
   returned: with O(state=restored)
 counts:
   description:
-    - The C(keys) and C(services) that the cluster has after the restore, C(tokens_kept) from before it, and
-      C(tokens_returned), undeclared ones which only the backup had.
+    - The number of C(keys) and C(services) after the restore, of tokens preserved from before it (C(tokens_kept)), and
+      of undeclared tokens that existed only in the backup (C(tokens_returned)).
   type: dict
   returned: with O(state=restored)
 sessions:
-  description: How many sessions were ended.
+  description: The number of sessions that were destroyed.
   type: int
   returned: with O(state=restored)
 """
@@ -109,9 +109,9 @@ COUNTS = ("keys", "services", "tokens_kept", "tokens_returned")
 
 
 def refuse_ambiguity(settings: restic.Settings) -> None:
-    """Raise Failed if the repositories that answer hold backups of more than one cluster."""
-    listed = [found for found in restic.all_copies(settings).values() if not isinstance(found, str)]
-    backups = [backup for found in listed for backup in found]
+    """Raise Failed if the reachable repositories contain backups of more than one cluster."""
+    listed = [listing for listing in restic.all_copies(settings).values() if not isinstance(listing, str)]
+    backups = [backup for listing in listed for backup in listing]
 
     def describe(backup: restic.Copy) -> dict[str, Any]:
         return dict(restic.described(settings, backup)["figures"])
@@ -121,29 +121,29 @@ def refuse_ambiguity(settings: restic.Settings) -> None:
 
 
 def restored(module: AnsibleModule, place: Path, aside: Path) -> dict[str, Any]:
-    """Restore the fetched backup, and return what came back."""
-    given = module.params
-    access, today = Access(given["ca"], given["tokens"]), given["tokens"][0]
-    founding.wait(given["members"], access, given["timeout"])
-    with access.client(list(given["members"].values()), timeout=600) as client:
-        # A restore that was cut off has left the tokens of the copy's time.
-        then = rules.access(place / LOGIN)
-        founding.enter(client, [*given["tokens"], then])
+    """Restore the downloaded backup, and return the resulting counts."""
+    params = module.params
+    access, current_token = Access(params["ca"], params["tokens"]), params["tokens"][0]
+    founding.wait(params["members"], access, params["timeout"])
+    with access.client(list(params["members"].values()), timeout=600) as client:
+        # After an interrupted restore, the cluster may accept only the backup's tokens.
+        backup_token = rules.access(place / LOGIN)
+        founding.enter(client, [*params["tokens"], backup_token])
         if not aside.exists():
             rules.keep(client, aside)
-        rules.admit(client, today, then, given["timeout"])
+        rules.admit(client, current_token, backup_token, params["timeout"])
         acls = credentials.save(client, place / "credentials.json")
-        rules.restore(client, place / SNAPSHOT, today, then, given["timeout"])
-        lost, returned = credentials.reapply(client, acls)
-        counts = {**rules.count(client), "tokens_kept": len(acls["token"]), "tokens_returned": len(returned)}
+        rules.restore(client, place / SNAPSHOT, current_token, backup_token, params["timeout"])
+        rejected, revived = credentials.reapply(client, acls)
+        counts = {**rules.count(client), "tokens_kept": len(acls["token"]), "tokens_returned": len(revived)}
         sessions = rules.end_sessions(client)
         rules.renew(client)
-    counts["tokens_kept"] -= sum(1 for one in lost if one.startswith("token "))
-    if lost:
-        module.warn(f"Consul did not accept these again after the restore; recreate them: {', '.join(lost)}")
-    if returned:
-        module.warn(f"The backup brought back these tokens; delete any that were revoked: {', '.join(returned)}")
-    shutil.rmtree(place)  # it holds tokens
+    counts["tokens_kept"] -= sum(1 for label in rejected if label.startswith("token "))
+    if rejected:
+        module.warn(f"These ACL objects could not be reapplied after the restore; recreate them: {', '.join(rejected)}")
+    if revived:
+        module.warn(f"These tokens were restored from the backup; delete any that were revoked: {', '.join(revived)}")
+    shutil.rmtree(place)  # the directory contains tokens
     return {"counts": counts, "sessions": sessions}
 
 
@@ -160,21 +160,21 @@ def main() -> None:
         },
         supports_check_mode=True,
     )
-    given = module.params
+    params = module.params
     try:
-        settings, copy = restic.load(given["settings"]), restic.Copy.of(given["copy"])
-        place = settings.home / "restore" / copy.id
-        aside = settings.home / f"before-{given['token']}.snap"
+        settings, backup = restic.load(params["settings"]), restic.Copy.of(params["copy"])
+        directory = settings.home / "restore" / backup.id
+        previous_state = settings.home / f"before-{params['token']}.snap"
         with restoring("consul"):
-            if given["state"] == "prepared":
-                if not given["named"]:
+            if params["state"] == "prepared":
+                if not params["named"]:
                     refuse_ambiguity(settings)
-                manifest = restic.fetch(settings, copy, place)
-                run(["/usr/local/bin/consul", "snapshot", "inspect", str(place / SNAPSHOT)])
+                manifest = restic.fetch(settings, backup, directory)
+                run(["/usr/local/bin/consul", "snapshot", "inspect", str(directory / SNAPSHOT)])
                 module.exit_json(changed=False, figures=manifest["figures"])
             if module.check_mode:
-                module.exit_json(changed=True, aside=str(aside), counts=dict.fromkeys(COUNTS, 0), sessions=0)
-            module.exit_json(changed=True, aside=str(aside), **restored(module, place, aside))
+                module.exit_json(changed=True, aside=str(previous_state), counts=dict.fromkeys(COUNTS, 0), sessions=0)
+            module.exit_json(changed=True, aside=str(previous_state), **restored(module, directory, previous_state))
     except (Failed, restic.BackupError) as error:
         module.fail_json(msg=str(error))
 

@@ -7,33 +7,34 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: consul_state
-short_description: Reconcile what lives in Consul with what a site declares
+short_description: Reconcile Consul with a site's declared state
 version_added: 0.1.0
 author:
   - Holdfast founders (@holdfast)
 description:
-  - Policies, roles, tokens, configuration entries, intentions, queries, keys and the gossip's keyring, all in one call.
-  - What the site declared before and no longer does is removed, if nobody has changed it since. All else that others
-    made is left alone. A mark in each object tells this.
-  - Keys are written in transactions. A write that crosses somebody else's is planned anew. Who has changed which keys,
-    and when, is in Consul as well, below C(holdfast/<owner>/changes/).
-  - A cluster without a token gets the first of O(tokens) as its first.
+  - Manages policies, roles, tokens, configuration entries, intentions, queries, keys and the gossip keyring in one
+    call.
+  - Deletes objects that the site no longer declares, unless they were modified since. Objects created by others are
+    left alone. An ownership marker identifies the site's objects.
+  - Writes keys in transactions, and plans again after a concurrent write. The author and time of each key change are
+    recorded in Consul under C(holdfast/<owner>/changes/).
+  - If the ACL system is not bootstrapped yet, bootstraps it with the first of O(tokens).
 extends_documentation_fragment:
   - holdfast.platform.consul
 attributes:
   check_mode:
     support: full
-    description: Says what would change. Works before the cluster is there, too.
+    description: Reports what would change. Also works before the cluster exists.
   diff_mode:
     support: full
-    description: Shows objects before and after, keys with their values. Values of tokens are never shown.
+    description: Shows objects before and after, including KV values. Token secrets are never shown.
 options:
   owner:
-    description: Who declares this, one word. Two sites that share a Consul have different ones.
+    description: The owner of the declared objects, as one word. Sites that share a cluster need different owners.
     type: str
     required: true
   author:
-    description: Who changes keys, for the history.
+    description: The author to record in the KV change history.
     type: str
     default: ""
   policies:
@@ -45,22 +46,22 @@ options:
     type: dict
     default: {}
   acl_tokens:
-    description: Tokens, as P(holdfast.platform.consul_tokens#lookup) gives them.
+    description: ACL tokens, as returned by P(holdfast.platform.consul_tokens#lookup).
     type: list
     elements: dict
     default: []
     suboptions:
       name:
-        description: What it is for.
+        description: The name of the token, which describes its purpose.
         type: str
         required: true
       secrets:
-        description: Values that are accepted.
+        description: Secrets that are valid.
         type: list
         elements: str
         required: true
       former:
-        description: Values that are no longer accepted.
+        description: Retired secrets, which are no longer valid.
         type: list
         elements: str
         default: []
@@ -75,7 +76,7 @@ options:
         elements: str
         default: []
       services:
-        description: Services that it may register and find.
+        description: Service identities, which let the token register and discover services.
         type: list
         elements: str
         default: []
@@ -85,49 +86,49 @@ options:
     elements: dict
     default: []
   intentions:
-    description: Who may connect to a service of the mesh, V(allow) or V(deny) by source, by service.
+    description: Service mesh intentions. Maps each destination service to V(allow) or V(deny) for each source.
     type: dict
     default: {}
   queries:
-    description: Prepared queries by name, as Consul's interface takes them.
+    description: Prepared queries by name, in Consul's API format.
     type: dict
     default: {}
   peers:
     description:
-      - The Consul of other sites to join, by name, each with the token that was made there for this one.
+      - Cluster peerings with other sites, by name, each with the peering token that the other site generated.
       - A peering that O(owner) established is deleted when it is no longer listed.
     type: dict
     default: {}
   kv:
-    description: Values by key. What is no text is written as JSON.
+    description: KV values by key. Non-string values are stored as JSON.
     type: dict
     default: {}
   kv_exports:
     description:
       - Files that C(consul kv export) wrote, each with C(file) and C(content), as P(holdfast.platform.documents#lookup)
         returns them. Their keys are managed like those of O(kv).
-      - Keys below C(holdfast/) are skipped. A key with flags keeps them, and is never removed.
+      - Keys under C(holdfast/) are skipped. A key with flags keeps them, and is never removed.
     type: list
     elements: dict
     default: []
   gossip:
-    description: Keys that the servers' gossip is encrypted with, the one to use first. None leaves the keyring alone.
+    description: Gossip encryption keys, the primary key first. An empty list leaves the keyring unchanged.
     type: list
     elements: str
     default: []
   former_gossip:
-    description: Keys that the gossip has to forget.
+    description: Retired gossip keys to remove from the keyring.
     type: list
     elements: str
     default: []
   timeout:
-    description: Seconds until somebody has to lead the cluster, and until all servers that run have to have a vote.
+    description: Seconds to wait for a leader, and for all running servers to become voters.
     type: int
     default: 120
 """
 
 EXAMPLES = r"""
-- name: Declare a setting, and who may read it
+- name: Declare a key and a policy that can read it
   holdfast.platform.consul_state:
     members: {data-a1: "https://10.77.1.11:8501"}
     ca: /etc/holdfast/ca.crt
@@ -139,17 +140,17 @@ EXAMPLES = r"""
 
 RETURN = r"""
 formed:
-  description: Whether there is a cluster. Nothing is done when there is none.
+  description: Whether the cluster exists. If it does not, nothing is changed.
   type: bool
   returned: success
 steps:
-  description: What was changed, without values.
+  description: A description of each change, without values.
   type: list
   elements: str
   returned: success
   sample: [add policy shop, change kv shop/limit]
 kept:
-  description: What the site declared before and somebody has changed since. It stays.
+  description: Objects that are no longer declared but were kept, because they were modified outside Holdfast.
   type: list
   elements: str
   returned: success
@@ -170,39 +171,39 @@ NAMES = {"type": "list", "elements": "str", "default": []}
 
 
 def reconcile(given: dict[str, Any], wishes: model.Wishes, *, check: bool) -> tuple[bool, Plan, list[str]]:
-    """Whether there is a cluster, what was changed there, and what more was done."""
+    """Return whether the cluster exists, the plan that was applied, and descriptions of the other changes."""
     access = Access(given["ca"], given["tokens"])
     try:
-        formed = founding.formed(given["members"], access, 0 if check else given["timeout"])
+        exists = founding.formed(given["members"], access, 0 if check else given["timeout"])
     except Failed:
         if not check:
             raise
-        formed = False  # nothing runs yet
-    if not formed:
+        exists = False  # no server is running yet
+    if not exists:
         return False, plan(state.remembering(wishes), {}), []
     with access.client(list(given["members"].values()), timeout=30) as client:
         if check and not admitted(client, given["tokens"]):
             return True, plan(state.remembering(wishes), {}), []
-        begun = ["give the cluster its first token"] if not check and founding.enter(client, given["tokens"]) else []
+        acl_bootstrap = ["bootstrap the ACL system"] if not check and founding.enter(client, given["tokens"]) else []
         if check:
             wishes = state.remembering(wishes)
-            done = plan(wishes, state.read(client, wishes))
+            applied = plan(wishes, state.read(client, wishes))
         else:
-            done = state.reconcile(client, wishes)
-        more = state.keep_servers(client, len(given["members"]), check=check)
-        more += state.join(client, given["peers"], given["owner"], check=check)
-        turns = state.ring(client, given["gossip"], given["former_gossip"])
+            applied = state.reconcile(client, wishes)
+        other_changes = state.keep_servers(client, len(given["members"]), check=check)
+        other_changes += state.join(client, given["peers"], given["owner"], check=check)
+        requests = state.ring(client, given["gossip"], given["former_gossip"])
         if not check:
-            keyring.carry_out(client, turns)
+            keyring.carry_out(client, requests)
             settle(given, access)
-    return True, done, [*begun, *more, *(turn.words for turn in turns)]
+    return True, applied, [*acl_bootstrap, *other_changes, *(request.words for request in requests)]
 
 
 def settle(given: dict[str, Any], access: Access) -> None:
-    """Wait until all members that run have a vote. Raises Failed."""
-    lacking = until(lambda: joining(read(given["members"], access)), given["timeout"], 1)
-    if lacking:
-        raise Failed(f"after {given['timeout']} s {'; '.join(lacking)}; see its journal: journalctl -u consul")
+    """Wait until all running members are voters. Raises Failed."""
+    pending = until(lambda: joining(read(given["members"], access)), given["timeout"], 1)
+    if pending:
+        raise Failed(f"timed out after {given['timeout']} s: {'; '.join(pending)}; see its log: journalctl -u consul")
 
 
 def main() -> None:
@@ -239,20 +240,20 @@ def main() -> None:
         },
         supports_check_mode=True,
     )
-    given = module.params
+    params = module.params
     try:
-        wishes = model.declared(given, given["owner"])
-        formed, done, more = reconcile(given, wishes, check=module.check_mode)
+        desired = model.declared(params, params["owner"])
+        exists, applied, other_changes = reconcile(params, desired, check=module.check_mode)
     except Failed as error:
         module.fail_json(msg=str(error))
-    for key in done.kept:
-        module.warn(f"{key} is no longer declared, and stays: somebody has changed it since the site did")
+    for key in applied.kept:
+        module.warn(f"{key} is no longer declared but was not deleted: it was modified outside Holdfast")
     module.exit_json(
-        changed=bool(done.steps or more),
-        formed=formed,
-        steps=[*more, *(step.words for step in done.steps)],
-        kept=[str(key) for key in done.kept],
-        diff=shown(done.steps),
+        changed=bool(applied.steps or other_changes),
+        formed=exists,
+        steps=[*other_changes, *(step.words for step in applied.steps)],
+        kept=[str(key) for key in applied.kept],
+        diff=shown(applied.steps),
     )
 
 

@@ -2,7 +2,7 @@
 rule_files: [../../roles/consul/meta/alerts.yml]
 evaluation_interval: 1m
 tests:
-  # The leader is lost, and no other server takes over.
+  # The leader is lost, and no new leader is elected.
   - interval: 1m
     input_series:
       - {series: 'up{job="consul", host="a1"}', values: 1x4 0x5}

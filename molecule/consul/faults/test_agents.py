@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Agents: settings, the end of registration without a token, and removal."""
+"""Agent settings, disabling anonymous registration, and agent removal."""
 
 from __future__ import annotations
 
@@ -20,23 +20,26 @@ def services(consul: Consul) -> set[str]:
 
 
 def test_services_that_were_registered_without_a_token_stay(consul: Consul) -> None:
-    """The first run gives the agent the tokens of earlier releases, and a setting that needs a restart."""
+    """The first run configures the agent's tokens as earlier releases did, and adds a setting that needs a restart."""
     lab = consul.lab
-    earlier = {"consul_agent_anonymous_registration": True, "consul_agent_settings": {"node_meta": {"rack": "r7"}}}
-    good(consul.play("site", "-e", json.dumps(earlier), tags="consul_agent"))
-    eventually(lambda: consul.api(f"catalog/node/{HOST}")["Node"]["Meta"].get("rack") == "r7", 30, "the setting works")
+    legacy_settings = {
+        "consul_agent_anonymous_registration": True,
+        "consul_agent_settings": {"node_meta": {"rack": "r7"}},
+    }
+    good(consul.play("site", "-e", json.dumps(legacy_settings), tags="consul_agent"))
+    eventually(lambda: consul.api(f"catalog/node/{HOST}")["Node"]["Meta"].get("rack") == "r7", 30, "node_meta is set")
     assert consul.resolves("shop.service.consul", HOST) == {lab.address(HOST)}
     lab.run(HOST, REGISTER.format("shop -id legacy"))
 
-    done = consul.play("site", tags="consul_agent")
-    assert "registered that way: shop." in " ".join((good(done) + done.stderr).split())
-    eventually(lambda: services(consul) == {"shop", "legacy"}, 30, "both are in the catalog")
+    result = consul.play("site", tags="consul_agent")
+    assert "registered that way: shop." in " ".join((good(result) + result.stderr).split())
+    eventually(lambda: services(consul) == {"shop", "legacy"}, 30, "both services are in the catalog")
     lab.run(HOST, REGISTER.format("shop -id legacy"))
 
     lab.run(HOST, f"CONSUL_HTTP_TOKEN=$(cat) {REGISTER.format('shop -id legacy')}", shop(consul))
     good(consul.play("site", tags="consul_agent"))
-    refused = REGISTER.format("postgresql")
-    eventually(lambda: "Permission denied" in lab.run(HOST, refused, check=False), 10, "a token is required")
+    register_command = REGISTER.format("postgresql")
+    eventually(lambda: "Permission denied" in lab.run(HOST, register_command, check=False), 10, "a token is required")
     assert services(consul) == {"shop", "legacy"}
     lab.run(HOST, "CONSUL_HTTP_TOKEN=$(cat) consul services deregister -id legacy", shop(consul))
 

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Every type of declared object converges through its whole life, and so do the keys of an export."""
+"""Every type of declared object converges throughout its lifecycle, and so do imported keys."""
 
 from __future__ import annotations
 
@@ -23,8 +23,8 @@ def test_every_type_converges_at_every_stage(consul: Consul, tmp_path: Path) -> 
         "-flags 42 brought/flagged 1",
     ):
         consul.cli(f"kv put {command}")
-    original = {one["Key"]: one["Value"] for one in consul.api("kv/brought/?recurse")}
-    # An export of a Holdfast site has its records too.
+    original = {item["Key"]: item["Value"] for item in consul.api("kv/brought/?recurse")}
+    # An export from a Holdfast site also contains its bookkeeping keys.
     export.write_text(
         json.dumps([*json.loads(consul.cli("kv export brought/")), *json.loads(consul.cli("kv export holdfast/"))])
     )
@@ -33,11 +33,11 @@ def test_every_type_converges_at_every_stage(consul: Consul, tmp_path: Path) -> 
         for stage in lifecycle.STAGES:
             files = [] if stage == "deleted" else [str(export)]
             declared.write_text(json.dumps({**lifecycle.variables(stage), "consul_kv_files": files}))
-            done = consul.play("site", "--diff", "-e", f"@{declared}")
-            assert "no longer declared" not in good(done) + done.stderr, stage
+            result = consul.play("site", "--diff", "-e", f"@{declared}")
+            assert "no longer declared" not in good(result) + result.stderr, stage
             assert lifecycle.differences(consul.api, stage) == [], stage
-            brought = {one["Key"]: one["Value"] for one in consul.api("kv/brought/?recurse")}
-            assert brought == (original if files else {"brought/flagged": "MQ=="}), stage
+            imported = {item["Key"]: item["Value"] for item in consul.api("kv/brought/?recurse")}
+            assert imported == (original if files else {"brought/flagged": "MQ=="}), stage
         assert consul.api("kv/brought/flagged")[0]["Flags"] == 42
         assert consul.cli("kv get till/by-hand") == "1"
     finally:

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What a cluster lives through: its leader is killed, a server is down when another should stop, data are lost."""
+"""Cluster faults: the leader is killed, a server is down during a rolling restart, and data is lost."""
 
 from __future__ import annotations
 
@@ -21,14 +21,14 @@ def test_the_next_leader_takes_writes_within_seconds(consul: Consul) -> None:
     other = next(host for host in MEMBERS if host != leader)
     consul.cli("kv put test/before 1", other)
     consul.lab.run(leader, "systemctl kill -s KILL consul; systemctl stop consul")
-    begin = time.monotonic()
+    start = time.monotonic()
     try:
-        eventually(lambda: "Success" in consul.cli("kv put test/after 2", other), 10, "a write", pause=0.1)
-        assert time.monotonic() - begin < 5
+        eventually(lambda: "Success" in consul.cli("kv put test/after 2", other), 10, "a write succeeds", pause=0.1)
+        assert time.monotonic() - start < 5
         assert consul.cli("kv get test/before", other) == "1"
     finally:
         consul.lab.run(leader, "systemctl start consul")
-    eventually(lambda: consul.whole(other), 60, "all vote again")
+    eventually(lambda: consul.whole(other), 60, "all servers are voters again")
     good(consul.play("verify"))
 
 
@@ -38,20 +38,20 @@ def test_no_server_stops_while_another_is_down(consul: Consul) -> None:
     consul.lab.run("data-c1", "systemctl stop consul")
     option = "-e", json.dumps({"consul_settings": {"log_level": "INFO"}})
     try:
-        began = consul.lab.run("data-a1", "systemctl show -P ExecMainStartTimestampMonotonic consul")
+        started_at = consul.lab.run("data-a1", "systemctl show -P ExecMainStartTimestampMonotonic consul")
         refused = consul.play("site", "--limit", "data-a1", *option)
         assert refused.returncode == 2
         assert "data-a1 may not stop now: data-c1 " in refused.stdout
-        assert consul.lab.run("data-a1", "systemctl show -P ExecMainStartTimestampMonotonic consul") == began
+        assert consul.lab.run("data-a1", "systemctl show -P ExecMainStartTimestampMonotonic consul") == started_at
     finally:
         consul.lab.run("data-c1", "systemctl start consul")
-    eventually(consul.whole, 60, "all vote again")
+    eventually(consul.whole, 60, "all servers are voters again")
     good(consul.play("site"))
 
 
 @pytest.mark.full
 def test_the_last_server_recovers_the_cluster(consul: Consul) -> None:
-    """The procedure for a lost majority in docs/services/consul.md."""
+    """Follow the quorum loss recovery procedure in docs/services/consul.md."""
     consul.cli("kv put test/survives 1")
     eventually(lambda: consul.cli("kv get -stale test/survives") == "1", 10, "the write reaches data-a1")
     for host in MEMBERS[1:]:
@@ -60,13 +60,13 @@ def test_the_last_server_recovers_the_cluster(consul: Consul) -> None:
     peers = json.dumps([{"id": node, "address": f"{consul.lab.address('data-a1')}:8300", "non_voter": False}])
     file = "/var/lib/consul/raft/peers.json"
     consul.lab.run("data-a1", f"cat > {file}; chown consul: {file}; systemctl start consul", peers)
-    eventually(lambda: consul.cli("kv get test/survives") == "1", 60, "it leads alone")
+    eventually(lambda: consul.cli("kv get test/survives") == "1", 60, "the survivor is the leader")
     good(consul.play("site"))
-    eventually(consul.whole, 90, "all vote again")
+    eventually(consul.whole, 90, "all servers are voters again")
 
 
 def test_all_hosts_come_back_after_a_power_failure(consul: Consul) -> None:
-    """The agent boots while no server runs, and the first server while it has no majority."""
+    """The agent boots while no server is running, and the first server boots without quorum."""
     lab, hosts = consul.lab, ("app-c1", *MEMBERS)
     for host in hosts:
         lab.stop(host)
@@ -78,7 +78,7 @@ def test_all_hosts_come_back_after_a_power_failure(consul: Consul) -> None:
     finally:
         for host in hosts:
             lab.start(host)
-    eventually(consul.whole, 120, "all vote again")
+    eventually(consul.whole, 120, "all servers are voters again")
     eventually(lambda: consul.resolves("shop.service.consul", "app-c1") == {lab.address("app-c1")}, 120, "shop is back")
     members = {lab.address(host) for host in MEMBERS}
     for host in (*hosts, "backup-a1"):

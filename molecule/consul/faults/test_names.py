@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Every host looks up who serves, whatever has become of Consul's servers and of what looks it up."""
+"""Every host resolves the healthy instances of a service, despite failures of Consul servers or the DNS forwarder."""
 
 from __future__ import annotations
 
@@ -18,23 +18,23 @@ HOSTS = (*MEMBERS, "app-c1", "backup-a1")
 
 
 def named(consul: Consul, service: str, host: str) -> set[str]:
-    """The hosts that a service's name leads to, as an ordinary program on a host finds them."""
-    found = consul.lab.run(host, f"getent ahostsv4 {service}.service.consul || true").split("\n")
-    addresses = {line.split()[0] for line in found if line}
+    """Return the members that a service name resolves to through a host's system resolver."""
+    lines = consul.lab.run(host, f"getent ahostsv4 {service}.service.consul || true").split("\n")
+    addresses = {line.split()[0] for line in lines if line}
     return {member for member in MEMBERS if consul.lab.address(member) in addresses}
 
 
 @pytest.mark.contract
 def test_a_name_leads_only_to_who_serves(consul: Consul) -> None:
-    """Etcd has a health check of its own; its neighbours on the host go on."""
+    """Each service has its own health check, so stopping etcd does not affect the other services on the host."""
     for host in HOSTS:
         assert named(consul, "etcd", host) == set(MEMBERS), host
     consul.lab.run("data-c1", "systemctl stop etcd")
     try:
-        eventually(lambda: named(consul, "etcd", "app-c1") == {"data-a1", "data-b1"}, 30, "the name leaves it out")
+        eventually(lambda: named(consul, "etcd", "app-c1") == {"data-a1", "data-b1"}, 30, "DNS omits data-c1")
     finally:
         consul.lab.run("data-c1", "systemctl start etcd")
-    eventually(lambda: named(consul, "etcd", "app-c1") == set(MEMBERS), 60, "the name leads there again")
+    eventually(lambda: named(consul, "etcd", "app-c1") == set(MEMBERS), 60, "DNS includes data-c1 again")
 
 
 @pytest.mark.contract
@@ -43,27 +43,27 @@ def test_names_outlive_a_server_of_consul(consul: Consul) -> None:
     consul.lab.run(leader, "systemctl kill -s KILL consul; systemctl stop consul")
     try:
         for host in HOSTS:
-            begin = time.monotonic()
-            eventually(partial(named, consul, "etcd", host), 10, f"{host} finds etcd", pause=0.1)
-            assert time.monotonic() - begin < 5
+            start = time.monotonic()
+            eventually(partial(named, consul, "etcd", host), 10, f"{host} resolves etcd", pause=0.1)
+            assert time.monotonic() - start < 5
     finally:
         consul.lab.run(leader, "systemctl start consul")
     other = next(host for host in MEMBERS if host != leader)
-    eventually(lambda: consul.whole(other), 60, "all vote again")
+    eventually(lambda: consul.whole(other), 60, "all servers are voters again")
 
 
 def test_other_names_outlive_what_looks_names_up(consul: Consul) -> None:
-    """The host's own name servers are asked then."""
-    ask = "getent ahostsv4 deb.debian.org"
-    before = consul.lab.run("app-c1", f"{ask} || true")
+    """Lookups fall back to the host's other name servers."""
+    lookup = "getent ahostsv4 deb.debian.org"
+    before = consul.lab.run("app-c1", f"{lookup} || true")
     if not before:
-        pytest.skip("this machine knows no names of the Internet")
+        pytest.skip("this machine cannot resolve Internet names")
     consul.lab.run("app-c1", "systemctl stop holdfast-consul-names")
     try:
-        assert consul.lab.run("app-c1", f"{ask} || true").split() == before.split()
+        assert consul.lab.run("app-c1", f"{lookup} || true").split() == before.split()
     finally:
         consul.lab.run("app-c1", "systemctl start holdfast-consul-names")
-    eventually(lambda: named(consul, "etcd", "app-c1") == set(MEMBERS), 30, "names are looked up again")
+    eventually(lambda: named(consul, "etcd", "app-c1") == set(MEMBERS), 30, "Consul names resolve again")
 
 
 def test_resolv_conf_is_repaired(consul: Consul) -> None:
@@ -76,8 +76,8 @@ def test_resolv_conf_is_repaired(consul: Consul) -> None:
         failed = consul.play("verify", "--limit", host, tags="consul_names")
         assert failed.returncode == 2
         assert "/etc/resolv.conf does not begin with `nameserver 127.0.0.55`" in failed.stdout
-        done = consul.play("site", "--limit", host, tags="consul_names")
-        assert "`options rotate`" in " ".join((good(done) + done.stderr).split())
+        result = consul.play("site", "--limit", host, tags="consul_names")
+        assert "`options rotate`" in " ".join((good(result) + result.stderr).split())
         assert lab.run(host, "head -1 /etc/resolv.conf") == "nameserver 127.0.0.55\n"
     finally:
         lab.run(host, "sed -i '/^options rotate$/d' /etc/resolv.conf; systemctl start holdfast-consul-resolver.path")
@@ -96,7 +96,7 @@ def test_names_resolve_through_systemd_resolved(consul: Consul) -> None:
         )
         assert not named(consul, "etcd", host)
         good(consul.play("site", "--limit", host, tags="consul_names"))
-        eventually(lambda: named(consul, "etcd", host) == set(MEMBERS), 10, "systemd-resolved asks the forwarder")
+        eventually(lambda: named(consul, "etcd", host) == set(MEMBERS), 10, "systemd-resolved queries the forwarder")
         good(consul.play("verify", "--limit", host, tags="consul_names"))
     finally:
         lab.run(host, "DEBIAN_FRONTEND=noninteractive apt-get -qy purge systemd-resolved", timeout=180)

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A restore brings back keys, keeps today's credentials, and does not guess between two clusters."""
+"""A restore recovers keys, preserves the current credentials, and does not guess between two clusters."""
 
 from __future__ import annotations
 
@@ -26,8 +26,8 @@ def test_a_restore_brings_back_keys_and_keeps_todays_tokens(consul: Consul) -> N
     consul.api("acl/role", "PUT", {"Name": "by-hand", "Policies": [{"Name": "by-hand"}]})
     new = consul.api("acl/token", "PUT", {"Roles": [{"Name": "by-hand"}]})
 
-    done = consul.play("restore")
-    output = good(done) + done.stderr
+    result = consul.play("restore")
+    output = good(result) + result.stderr
     assert consul.cli("kv get test/restored", token=new["SecretID"]) == "before"
     assert consul.cli("kv get shop/limits/orders", token=shop(consul)) == "100"
     assert "Permission denied" in consul.cli("kv get shop/limits/orders", token=narrowed["SecretID"], check=False)

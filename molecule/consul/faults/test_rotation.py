@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Everything gets a new value while a program reads, and none of its reads fails."""
+"""All secrets are rotated while an application is reading, and no read fails."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ from molecule.consul.conftest import Consul, shop
 from tests.runs import good
 from tests.waiting import eventually
 
-#: Reads a setting some ten times a second, over a new connection and with the token that the file has at that time.
+#: Reads a key about ten times a second, each time over a new connection and with the token currently in the file.
 READER = """
 import json, pathlib, ssl, sys, time, urllib.request
 found, wrong = 0, []
@@ -49,9 +49,11 @@ def test_no_read_fails_while_secrets_change(consul: Consul, secrets: str) -> Non
     finally:
         consul.lab.run("app-c1", "touch /run/reader-stop")
         vars(consul).pop("management", None)  # the cached token
-    found, wrong = json.loads(eventually(lambda: consul.lab.run("app-c1", "cat /run/reader-done"), 20, "its figures"))
-    assert found > 50
-    assert wrong == []
+    reads, errors = json.loads(
+        eventually(lambda: consul.lab.run("app-c1", "cat /run/reader-done"), 20, "the reader exits")
+    )
+    assert reads > 50
+    assert errors == []
     if "consul/shop" in secrets:
         assert shop(consul) != old
         for token in (old, management):

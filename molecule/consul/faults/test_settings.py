@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A setting is changed by one command: a program that waits for it hears of it, and Consul knows who did it."""
+"""One command changes a key. A blocking query sees the change, and the history records its author."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ from molecule.consul.conftest import Consul, shop
 from tests.runs import good
 from tests.waiting import eventually
 
-#: Waits for the next value of a key as programs do, and prints it with the time. Standard input: URL and token.
+#: Waits for the next value of a key with a blocking query, and prints it with the time. Standard input: URL and token.
 WATCHER = """
 import json, ssl, sys, time, urllib.request
 url, token = json.load(sys.stdin)
@@ -37,23 +37,25 @@ KEY = "shop/limits/orders"
 def test_a_change_reaches_who_waits_for_it_and_says_who_made_it(
     consul: Consul, capsys: pytest.CaptureFixture[str]
 ) -> None:
-    lab, said = consul.lab, "cat /run/watcher-said"
+    lab, read_output = consul.lab, "cat /run/watcher-said"
     url = f"https://{lab.address('data-b1')}:8501/v1/kv/{KEY}"
     lab.run("app-c1", "cat > /run/watcher.py", WATCHER)
     start = "umask 077; cat > /run/given; nohup python3 /run/watcher.py < /run/given > /run/watcher-said 2>&1 &"
     lab.run("app-c1", f"{start} sleep 1; rm /run/given", json.dumps([url, shop(consul)]))
-    eventually(lambda: "waits" in lab.run("app-c1", said), 20, "a program waits")
+    eventually(lambda: "waits" in lab.run("app-c1", read_output), 20, "the watcher is waiting")
     try:
         good(consul.play("site", "-e", json.dumps({"consul_kv": {KEY: 200, "shop/features/new-checkout": True}})))
-        value, heard = json.loads(eventually(lambda: lab.run("app-c1", said).splitlines()[1], 20, "it hears of it"))
+        value, seen_at = json.loads(
+            eventually(lambda: lab.run("app-c1", read_output).splitlines()[1], 20, "the watcher sees the change")
+        )
         assert value == "200"
-        own = lab.evaluated("site_name")
-        newest = consul.cli(f"kv get -keys holdfast/{own}/changes/").splitlines()[-1]
+        site_name = lab.evaluated("site_name")
+        newest = consul.cli(f"kv get -keys holdfast/{site_name}/changes/").splitlines()[-1]
         entry = json.loads(consul.cli(f"kv get {newest}"))
         assert entry["who"].startswith(f"{getpass.getuser()}@")
         assert entry["changes"] == {KEY: {"before": "100", "after": "200"}}
         with capsys.disabled():
-            took = heard - datetime.fromisoformat(entry["time"]).timestamp()
-            print(f"\nheard of {took * 1000:.0f} ms after the run had begun to write it")
+            latency = seen_at - datetime.fromisoformat(entry["time"]).timestamp()
+            print(f"\nthe watcher saw the change {latency * 1000:.0f} ms after the write started")
     finally:
         good(consul.play("site"))

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Another site, with a Consul of its own: a name leads there when nobody serves here."""
+"""Cluster peering: a prepared query fails over to another site when no local instance is healthy."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ from tests.waiting import eventually
 
 HOST = "app-c1"
 SOUTH = "CONSUL_HTTP_ADDR=http://127.0.0.1:18500 consul"
-#: Beside the site's own agent of this host, with ports of its own.
+#: The peer runs next to this host's own agent, so it needs different ports.
 PORTS = (
     "ports {http = 18500, https = -1, grpc = -1, grpc_tls = 18503, "
     "server = 18300, serf_lan = 18301, serf_wan = -1, dns = -1}"
@@ -27,15 +27,17 @@ TILL = {"Service": {"Service": "till", "OnlyPassing": True, "Failover": {"Target
 
 @pytest.fixture
 def token(consul: Consul) -> Iterator[str]:
-    """What the other site gives to this one."""
+    """Start the peer cluster, and yield the peering token that it generates for this site."""
     lab = consul.lab
     agent = "agent -server -bootstrap-expect 1 -datacenter south -node south -data-dir /var/tmp/south -client 127.0.0.1"
     address = lab.address(HOST)
-    open_to_others = f"-bind {address} -hcl 'addresses {{grpc_tls = \"{address}\"}}'"
-    settings = f"{open_to_others} -hcl 'connect {{enabled = true}}' -hcl '{PORTS}'"
+    bind_options = f"-bind {address} -hcl 'addresses {{grpc_tls = \"{address}\"}}'"
+    settings = f"{bind_options} -hcl 'connect {{enabled = true}}' -hcl '{PORTS}'"
     lab.run(HOST, f"systemd-run -q --collect --unit=south consul {agent} {settings}")
     try:
-        eventually(lambda: "south" in lab.run(HOST, f"{SOUTH} operator raft list-peers", check=False), 30, "it leads")
+        eventually(
+            lambda: "south" in lab.run(HOST, f"{SOUTH} operator raft list-peers", check=False), 30, "south has a leader"
+        )
         lab.run(HOST, "nft insert rule inet holdfast declared tcp dport 18503 accept")
         exported = {"Name": "till", "Consumers": [{"Peer": "north"}]}
         entry = {"Kind": "exported-services", "Name": "default", "Services": [exported]}
@@ -49,23 +51,25 @@ def token(consul: Consul) -> Iterator[str]:
 
 
 def test_a_name_leads_to_another_site_when_nobody_serves_here(consul: Consul, token: str, tmp_path: Path) -> None:
-    def leads_to(address: str) -> bool:
-        found = consul.lab.run("data-b1", "getent ahostsv4 till.query.consul", check=False)
-        return {line.split()[0] for line in found.splitlines()} == {address}
+    def resolves_to(address: str) -> bool:
+        answer = consul.lab.run("data-b1", "getent ahostsv4 till.query.consul", check=False)
+        return {line.split()[0] for line in answer.splitlines()} == {address}
 
     declared = tmp_path / "declared.json"
     declared.write_text(json.dumps({"consul_peers": {"south": token}, "consul_queries": {"till": TILL}}))
-    done = good(consul.play("site", "-e", f"@{declared}"))
-    assert token not in done
-    eventually(lambda: leads_to("10.99.0.1"), 60, "the name leads to the south")
+    output = good(consul.play("site", "-e", f"@{declared}"))
+    assert token not in output
+    eventually(lambda: resolves_to("10.99.0.1"), 60, "the name resolves to south")
     unchanged(consul.play("site", "-e", f"@{declared}"))
-    here = "services register -name till -port 8080 -address 10.98.0.1"
-    consul.cli(here)
-    eventually(lambda: leads_to("10.98.0.1"), 30, "the name leads to who serves here")
+    register_local = "services register -name till -port 8080 -address 10.98.0.1"
+    consul.cli(register_local)
+    eventually(lambda: resolves_to("10.98.0.1"), 30, "the name resolves to the local instance")
     consul.cli("services deregister -id till")
-    eventually(lambda: leads_to("10.99.0.1"), 30, "the name leads to the south again")
+    eventually(lambda: resolves_to("10.99.0.1"), 30, "the name resolves to south again")
     consul.cli("peering generate-token -name by-hand")
     good(consul.play("site"))
-    assert not leads_to("10.99.0.1")
-    eventually(lambda: [one["Name"] for one in consul.api("peerings")] == ["by-hand"], 30, "only south is deleted")
+    assert not resolves_to("10.99.0.1")
+    eventually(
+        lambda: [peering["Name"] for peering in consul.api("peerings")] == ["by-hand"], 30, "only south is deleted"
+    )
     assert "till" not in consul.cli("kv get -recurse holdfast/shop/queries", check=False)

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Versions change only by an upgrade. This file runs last, since Consul cannot be downgraded.
+"""Only an upgrade changes versions. This file runs last, because Consul cannot be downgraded.
 
 Only one release is built here. The next one is that binary with another version string.
 """
@@ -29,7 +29,7 @@ HOSTS = (*MEMBERS, "app-c1")
 
 
 def naming(version: str, directory: Path) -> tuple[str, str]:
-    """The options for a run with a lock file that names the version."""
+    """Return the options for a run with a lock file that pins the version."""
     document = yaml.safe_load(lock.LOCK.read_text())
     document["artifacts"]["consul"]["version"] = version
     file = directory / f"{version}.yml"
@@ -38,25 +38,25 @@ def naming(version: str, directory: Path) -> tuple[str, str]:
 
 
 def running(consul: Consul) -> dict[str, str]:
-    return {one["Name"]: one["Tags"]["build"].partition(":")[0] for one in consul.api("agent/members")}
+    return {member["Name"]: member["Tags"]["build"].partition(":")[0] for member in consul.api("agent/members")}
 
 
 @pytest.fixture
 def upgrade(tmp_path: Path) -> Iterator[tuple[str, ...]]:
-    """The options for a run with a lock file and a mirror that have the next version."""
+    """Yield the options for a run with a lock file and a mirror that have the next version."""
     options, architecture = naming(NEXT, tmp_path), elf.of_machine(platform.machine())
     (artifact,) = lock.load(tmp_path / f"{NEXT}.yml").chosen(["consul"])
     built = mirror.Mirror(mirror.default(), architecture, "build").place(LOCKED, "build") / "consul"
-    place, binary = mirror.Mirror(tmp_path / "mirror", architecture, "build").place(artifact), tmp_path / "consul"
-    place.mkdir(parents=True)
+    directory, binary = mirror.Mirror(tmp_path / "mirror", architecture, "build").place(artifact), tmp_path / "consul"
+    directory.mkdir(parents=True)
     binary.write_bytes(built.read_bytes().replace(LOCKED.version.encode(), NEXT.encode()))
-    archive = place / "consul.tar"
+    archive = directory / "consul.tar"
     image.archive({"consul": binary}, archive)
-    described = {"file": archive.name, "sha256": image.sha256(archive), "size": archive.stat().st_size}
-    (place / mirror.RECORD).write_text(json.dumps({"archive": described}))
-    yield *options, "-e", f"mirror_directory={place.parent}"
+    record = {"file": archive.name, "sha256": image.sha256(archive), "size": archive.stat().st_size}
+    (directory / mirror.RECORD).write_text(json.dumps({"archive": record}))
+    yield *options, "-e", f"mirror_directory={directory.parent}"
     binary.unlink()
-    shutil.rmtree(place)
+    shutil.rmtree(directory)
 
 
 def test_a_new_member_gets_the_version_of_the_cluster(consul: Consul, tmp_path: Path) -> None:
@@ -70,7 +70,7 @@ def test_a_new_member_gets_the_version_of_the_cluster(consul: Consul, tmp_path: 
         good(consul.play("site", *naming("1.16.0", tmp_path), tags="consul,consul_agent"))
     finally:
         consul.lab.run("data-c1", f"mv {raft}/moved {raft}/raft.db")
-    eventually(consul.whole, 90, "all vote again")
+    eventually(consul.whole, 90, "all servers are voters again")
     assert consul.cli("kv get -stale test/kept", "data-b1") == "1"
     for host in HOSTS:
         assert f"Consul v{LOCKED.version}\n" in consul.lab.run(host, "consul version")
@@ -89,7 +89,7 @@ def test_servers_go_first_and_an_interrupted_upgrade_of_agents_is_finished(
     assert refused.returncode == 2
     assert "an agent must not be newer than the servers" in refused.stdout
     good(consul.play("upgrade", *upgrade))
-    # What an upgrade has done that is interrupted before the restart.
+    # Simulate an upgrade that was interrupted before the restart.
     install = {"names": ["consul"], "lock": "{{ mirror_lock }}", "directory": "{{ mirror_directory }}"}
     play = {"hosts": "consul_agent", "gather_facts": False, "become": True}
     (tmp_path / "play.yml").write_text(json.dumps([{**play, "tasks": [{"holdfast.platform.artifact": install}]}]))

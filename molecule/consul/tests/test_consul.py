@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What a server looks like from outside: who gets in, and what lies where."""
+"""Black-box tests of the servers: access control, encryption and file permissions."""
 
 from __future__ import annotations
 
@@ -25,7 +25,7 @@ except urllib.error.HTTPError as refused:
 
 
 def ask(consul: Consul, key: str, token: str, method: str = "GET", host: str = "data-a1") -> str:
-    """What a program on a host of another tier gets from a server."""
+    """Send a KV request to a server from an application host in another tier, and return the body or error status."""
     url = f"https://{consul.lab.address(host)}:8501/v1/kv/{key}"
     return consul.lab.run("app-c1", f"python3 -c '{APP}'", json.dumps([url, token, method])).strip()
 
@@ -45,17 +45,17 @@ def test_what_is_secret_is_its_owners_alone(consul: Consul, host: str) -> None:
         host, "stat -c '%a %U %G' /etc/consul.d/* /etc/holdfast/pki/consul/consul.key /var/lib/consul"
     )
     assert files == "640 root consul\n" * 4 + "600 consul consul\n700 consul consul\n"
-    held = "grep -rlF -f /dev/stdin /etc /root /usr/local /var/lib/holdfast /run/systemd; true"
-    assert consul.lab.run(host, held, consul.management) == "", "the management token is in a file"
+    search = "grep -rlF -f /dev/stdin /etc /root /usr/local /var/lib/holdfast /run/systemd; true"
+    assert consul.lab.run(host, search, consul.management) == "", "the management token is in a file"
 
 
 def test_servers_talk_encrypted_and_only_to_servers(consul: Consul) -> None:
     address = consul.lab.address("data-b1")
-    said = consul.cli(f"info -http-addr=https://{address}:8501")
-    assert "encrypted = true" in said
-    known = re.findall(r"\[(\d+)/(\d+)\]", consul.cli("keyring -list"))
-    assert known
-    assert all(one == other for one, other in known)
+    output = consul.cli(f"info -http-addr=https://{address}:8501")
+    assert "encrypted = true" in output
+    key_counts = re.findall(r"\[(\d+)/(\d+)\]", consul.cli("keyring -list"))
+    assert key_counts
+    assert all(installed == total for installed, total in key_counts)
 
 
 def test_a_request_without_a_token_only_reads_at_an_agent(consul: Consul) -> None:

@@ -1,10 +1,10 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Talking to Consul's HTTPS interface with the standard library (https://developer.hashicorp.com/consul/api-docs).
+"""Client for the Consul HTTP API that uses only the standard library (https://developer.hashicorp.com/consul/api-docs).
 
-A token stands in a header, never in an address or on a command line. One connection serves all requests to a server, so
-that hundreds of small ones cost little.
+The token is sent in a header, never in a URL or on a command line. All requests to a server share one connection, which
+keeps hundreds of small requests cheap.
 """
 
 from __future__ import annotations
@@ -20,20 +20,20 @@ from urllib.parse import quote, urlencode, urlsplit
 
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
 
-#: How a module is told to reach the cluster; documented in the fragment `consul`.
+#: Module options for connecting to the cluster; documented in the `consul` doc fragment.
 ACCESS: dict[str, dict[str, Any]] = {
     "members": {"type": "dict", "required": True},
     "ca": {"type": "path", "required": True},
     "tokens": {"type": "list", "elements": "str", "default": [], "no_log": True},
 }
-#: What servers say that have no leader to ask (agent/structs/errors.go). Nothing was done then.
+#: The error from a server that has no leader (agent/structs/errors.go). The request had no effect.
 LEADERLESS = "No cluster leader"
-#: What they say to a token that they don't know.
+#: The error for an unknown token.
 UNKNOWN = "ACL not found"
 
 
 class Refused(Failed):
-    """Consul answered and said no; status is that of HTTP, answer what it said when that was JSON."""
+    """Consul returned an error. `status` is the HTTP status, and `answer` the response body, decoded if it is JSON."""
 
     def __init__(self, text: str, status: int, answer: Any = None) -> None:
         super().__init__(text)
@@ -41,22 +41,22 @@ class Refused(Failed):
 
 
 class Unreachable(Failed):
-    """No server answered, or none that knows of a leader; the text names each with its reason."""
+    """No server responded, or none has a leader. The message lists each server with its error."""
 
 
 class Unsure(Failed):
-    """The answer to a write was lost: it may have been carried out, or may yet be. Who asked for it looks."""
+    """The response to a write was lost. The write may have been applied, or may still be, so the caller must check."""
 
 
 def path(*parts: str) -> str:
-    """A path of the interface from its parts; a name may hold anything, and a slash in it stays one."""
+    """Build an API path from its parts. All special characters except slashes are escaped."""
     return "/v1/" + "/".join(quote(part, safe="/") for part in parts)
 
 
 class Client:
-    """A client of one cluster: asks its servers in their order, and stays with the one that answers.
+    """A client for one cluster. It tries the servers in order and keeps using the one that responds.
 
-    urls are base URLs such as https://10.77.1.11:8501; ca is a file. timeout: seconds without an answer.
+    urls: base URLs such as https://10.77.1.11:8501. ca: the CA certificate file. timeout: socket timeout in seconds.
     """
 
     def __init__(self, urls: Sequence[str], *, ca: str, token: str = "", timeout: float = 10) -> None:
@@ -73,7 +73,7 @@ class Client:
         self._open.clear()
 
     def get(self, where: str, *, absent: Any = None, **parameters: str) -> Any:
-        """Read; absent is the answer when there is no such thing."""
+        """Send a GET request. Return `absent` if the object does not exist."""
         try:
             return self._call("GET", where, None, parameters)
         except Refused as refusal:
@@ -82,7 +82,7 @@ class Client:
             raise
 
     def health(self) -> dict[str, Any]:
-        """What autopilot says of the servers. One that is not well makes it an error, with the same answer."""
+        """Return the autopilot health report. If a server is unhealthy, Consul sends it with an error status."""
         try:
             return dict(self._call("GET", path("operator/autopilot/health"), None, {}))
         except Refused as refusal:
@@ -90,57 +90,59 @@ class Client:
                 return refusal.answer
             raise
 
-    def write(self, method: str, where: str, body: Any = None, **parameters: str) -> Any:
-        """Change something. Raises Unsure when a server got the request and did not say what became of it."""
-        return self._call(method, where, body, parameters)
+    def write(self, method: str, endpoint: str, body: Any = None, **parameters: str) -> Any:
+        """Send a write request. Raises Unsure if a server received the request but did not report the outcome."""
+        return self._call(method, endpoint, body, parameters)
 
-    def _call(self, method: str, where: str, body: Any, parameters: Mapping[str, str]) -> Any:
-        target = f"{where}?{urlencode(parameters)}" if parameters else where
+    def _call(self, method: str, endpoint: str, body: Any, parameters: Mapping[str, str]) -> Any:
+        target = f"{endpoint}?{urlencode(parameters)}" if parameters else endpoint
         data = body if body is None or isinstance(body, bytes) else json.dumps(body).encode()
         reasons = []
         for url in list(self.urls):
             try:
-                answer = self._ask(url, method, target, data)
+                result = self._ask(url, method, target, data)
             except _NotSentError as error:
                 reasons.append(f"{url}: {error}")
                 continue
             except (OSError, http.client.HTTPException) as error:
                 self._forget(url)
                 if method != "GET":
-                    raise Unsure(f"consul {url} did not say whether it did {method} {where}: {error}") from error
+                    raise Unsure(f"consul {url} did not report the outcome of {method} {endpoint}: {error}") from error
                 reasons.append(f"{url}: {error or type(error).__name__}")
                 continue
             except Refused as refusal:
                 if refusal.status < HTTPStatus.INTERNAL_SERVER_ERROR or UNKNOWN in str(refusal):
                     raise
                 if LEADERLESS not in str(refusal) and method != "GET":
-                    raise Unsure(f"{refusal}; it may have been done all the same") from refusal
+                    raise Unsure(f"{refusal}; the request may still have been applied") from refusal
                 reasons.append(str(refusal))
                 continue
             self.urls.remove(url)
             self.urls.insert(0, url)
-            return answer
-        raise Unreachable(f"no Consul server could answer: {'; '.join(reasons)}")
+            return result
+        raise Unreachable(f"no Consul server could handle the request: {'; '.join(reasons)}")
 
     def _ask(self, url: str, method: str, target: str, data: bytes | None) -> Any:
         connection = self._connection(url)
         headers = {"X-Consul-Token": self.token} if self.token else {}
         connection.request(method, target, data, headers)
-        answer = connection.getresponse()
-        said = answer.read()
-        found: Any = said or None
+        response = connection.getresponse()
+        content = response.read()
+        decoded: Any = content or None
         with contextlib.suppress(ValueError):
-            found = json.loads(said)
-        if answer.status >= HTTPStatus.BAD_REQUEST:
-            words = " ".join(said.decode(errors="replace").split())[:1000]
-            raise Refused(f"consul {url} refused {method} {target.partition('?')[0]}: {words}", answer.status, found)
-        return found
+            decoded = json.loads(content)
+        if response.status >= HTTPStatus.BAD_REQUEST:
+            message = " ".join(content.decode(errors="replace").split())[:1000]
+            raise Refused(
+                f"consul {url} refused {method} {target.partition('?')[0]}: {message}", response.status, decoded
+            )
+        return decoded
 
     def _connection(self, url: str) -> http.client.HTTPConnection:
-        """The connection to a server, unless that has given it up meanwhile."""
-        known = self._open.get(url)
-        if known and not _ended(known):
-            return known
+        """Return the open connection to a server, or a new one if the server has closed it."""
+        cached = self._open.get(url)
+        if cached and not _ended(cached):
+            return cached
         self._forget(url)
         host = urlsplit(url)
         try:
@@ -159,11 +161,11 @@ class Client:
 
 
 class _NotSentError(Exception):
-    """There was no connection, so that nobody has heard of the request."""
+    """The connection failed, so the request was never sent."""
 
 
 def _ended(connection: http.client.HTTPConnection) -> bool:
-    """Whether the other side has closed a connection that is idle."""
+    """Return whether the server has closed an idle connection."""
     if connection.sock is None:
         return True
     connection.sock.settimeout(0)

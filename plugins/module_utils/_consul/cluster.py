@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""One look at the servers of a Consul cluster: who answers, and what autopilot says of each."""
+"""Read the state of a Consul cluster: which servers respond, and their autopilot health."""
 
 from __future__ import annotations
 
@@ -13,25 +13,25 @@ from ansible_collections.holdfast.platform.plugins.module_utils._consul import c
 from ansible_collections.holdfast.platform.plugins.module_utils._consul.client import Client, Unreachable, path
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
 
-#: Seconds for the answer of one server that is asked for itself.
+#: Timeout in seconds for a query about one server's local state.
 PATIENCE = 3
 
 
 @dataclass(frozen=True)
 class Access:
-    """How a cluster is reached: a file of authorities, and tokens of which one is in force."""
+    """Cluster credentials: a CA certificate file and candidate tokens, one of which is valid."""
 
     ca: str
     tokens: Sequence[str] = field(repr=False, default=())
 
     def client(self, urls: Sequence[str], timeout: float = 10) -> Client:
-        """A client with the first token. Where there are several, `admitted` finds the one that counts."""
+        """Return a client with the first token. If there are several, `select_token` finds the valid one."""
         return Client(urls, ca=self.ca, token=next(iter(self.tokens), ""), timeout=timeout)
 
 
 @dataclass(frozen=True)
 class Server:
-    """A server as the cluster knows it. index: its newest entry of the log."""
+    """A server as autopilot reports it. index: the index of its last Raft log entry."""
 
     name: str
     id: str
@@ -43,35 +43,35 @@ class Server:
     index: int = 0
 
     @classmethod
-    def of(cls, said: Mapping[str, Any]) -> Server:
-        """Read one of autopilot's."""
+    def of(cls, entry: Mapping[str, Any]) -> Server:
+        """Parse a server entry of the autopilot health report."""
         return cls(
-            name=said["Name"],
-            id=said["ID"],
-            version=said.get("Version", ""),
-            leader=bool(said.get("Leader")),
-            voter=bool(said.get("Voter")),
-            healthy=bool(said.get("Healthy")),
-            alive=said.get("SerfStatus") == "alive",
-            index=int(said.get("LastIndex", 0)),
+            name=entry["Name"],
+            id=entry["ID"],
+            version=entry.get("Version", ""),
+            leader=bool(entry.get("Leader")),
+            voter=bool(entry.get("Voter")),
+            healthy=bool(entry.get("Healthy")),
+            alive=entry.get("SerfStatus") == "alive",
+            index=int(entry.get("LastIndex", 0)),
         )
 
     @property
     def unfit(self) -> str:
-        """Why it is no healthy voter; empty when it is one."""
+        """The reason why the server is not a healthy voter; empty if it is one."""
         if not self.alive:
             return f"{self.name} is down"
         if not self.voter:
-            return f"{self.name} has no vote yet"
-        return "" if self.healthy else f"{self.name} is not healthy: it trails the leader, or does not hear from it"
+            return f"{self.name} is not a voter yet"
+        return "" if self.healthy else f"{self.name} is not healthy: it lags behind the leader or has lost contact"
 
 
 @dataclass(frozen=True)
 class Reading:
-    """What each declared member says, and what the cluster says of its servers, by name.
+    """The local state of each declared member, and the cluster's view of its servers, by name.
 
-    silent: members that give no answer, with the reason. alone: those that run and know of no cluster; deaf: those that
-    hear from no leader. error: why the cluster as a whole could not be asked.
+    silent: unreachable members, with the error. alone: running members that belong to no cluster. deaf: members that
+    have no leader. error: the reason why the cluster state could not be read.
     """
 
     members: Sequence[str] = ()
@@ -82,26 +82,26 @@ class Reading:
     error: str = ""
 
     def unfit(self, name: str) -> str:
-        """Why a server is no healthy voter; empty when it is one.
+        """Return the reason why a server is not a healthy voter; empty if it is one.
 
-        What the others say is some seconds old: one that has just died, or just started, knows better itself.
+        The cluster's view is a few seconds old, so the local state of a server that just died or started comes first.
         """
         if name in self.silent:
-            return f"{name} does not answer: {self.silent[name]}"
+            return f"{name} is unreachable: {self.silent[name]}"
         if name not in self.servers:
             return f"{name} has not joined the cluster"
-        return f"{name} does not hear from the leader yet" if name in self.deaf else self.servers[name].unfit
+        return f"{name} has no contact with the leader yet" if name in self.deaf else self.servers[name].unfit
 
     @property
     def leader(self) -> str:
-        """The name of the leader; empty when nobody leads."""
+        """The name of the leader; empty if there is none."""
         return next((server.name for server in self.servers.values() if server.leader), "")
 
 
 def admitted(client: Client, tokens: Sequence[str]) -> str:
-    """The first of tokens that the cluster knows, which the client has from now on; empty when it knows none.
+    """Return the first token that the cluster accepts, and set it on the client; empty if it accepts none.
 
-    In the middle of a rotation, and after a restore, it need not be today's.
+    During a rotation or after a restore, this may not be the current token.
     """
     for token in tokens:
         client.token = token
@@ -118,46 +118,48 @@ def admitted(client: Client, tokens: Sequence[str]) -> str:
 
 @dataclass(frozen=True)
 class Answer:
-    """What a server says of itself: the servers that it knows of from its own data, and the leader that it hears."""
+    """A server's local state: the Raft peers in its own data, and its current leader."""
 
     peers: Sequence[str]
     leader: str
 
 
 def ask(url: str, access: Access) -> Answer | str:
-    """Ask one server, whether there is a leader or not; a text when it is silent."""
+    """Query one server's local state, which needs no leader. Return the error message if the server is unreachable."""
     try:
         with Client([url], ca=access.ca, timeout=PATIENCE) as client:
-            known = client.get(path("status/peers"), stale="") or ()
-            return Answer(list(known), client.get(path("status/leader"), stale="") or "")
+            peers = client.get(path("status/peers"), stale="") or ()
+            return Answer(list(peers), client.get(path("status/leader"), stale="") or "")
     except Failed as error:
         return str(error)
 
 
-def joining(reading: Reading) -> list[str]:
-    """Say which members that run are no healthy voters yet."""
-    here = [name for name in reading.members if name not in reading.silent]
-    return [reason for name in here if (reason := reading.unfit(name))]
+def joining(view: Reading) -> list[str]:
+    """Return a reason for each running member that is not a healthy voter yet."""
+    reachable = [name for name in view.members if name not in view.silent]
+    return [reason for name in reachable if (reason := view.unfit(name))]
 
 
 def read(members: Mapping[str, str], access: Access) -> Reading:
-    """Ask each member, given by name with its URL, and one that answers for all that the cluster knows."""
-    found = {name: ask(url, access) for name, url in members.items()}
-    silent = {name: answer for name, answer in found.items() if isinstance(answer, str)}
-    answers = {name: answer for name, answer in found.items() if isinstance(answer, Answer)}
-    alone = frozenset(name for name, answer in answers.items() if not answer.peers)
-    deaf = frozenset(name for name, answer in answers.items() if not answer.leader)
-    living = [url for name, url in members.items() if name not in silent]
-    if not living:
-        return Reading(list(members), silent, error="; ".join(silent.values()))
-    with access.client(living) as client:
+    """Query each member (name to URL), then read the cluster state through one that responds."""
+    results = {name: ask(url, access) for name, url in members.items()}
+    unreachable = {name: status for name, status in results.items() if isinstance(status, str)}
+    statuses = {name: status for name, status in results.items() if isinstance(status, Answer)}
+    unjoined = frozenset(name for name, status in statuses.items() if not status.peers)
+    leaderless = frozenset(name for name, status in statuses.items() if not status.leader)
+    reachable_urls = [url for name, url in members.items() if name not in unreachable]
+    if not reachable_urls:
+        return Reading(list(members), unreachable, error="; ".join(unreachable.values()))
+    with access.client(reachable_urls) as client:
         try:
             if len(access.tokens) > 1:
                 admitted(client, access.tokens)
             health = client.health()
         except Unreachable as error:
-            return Reading(list(members), silent, alone=alone, deaf=deaf, error=str(error))
+            return Reading(list(members), unreachable, alone=unjoined, deaf=leaderless, error=str(error))
         except Failed as error:
-            return Reading(list(members), silent, alone=alone, deaf=deaf, error=f"it can't be read: {error}")
-    servers = [Server.of(said) for said in health.get("Servers") or ()]
-    return Reading(list(members), silent, {server.name: server for server in servers}, alone, deaf)
+            return Reading(
+                list(members), unreachable, alone=unjoined, deaf=leaderless, error=f"cannot read the state: {error}"
+            )
+    servers = [Server.of(entry) for entry in health.get("Servers") or ()]
+    return Reading(list(members), unreachable, {server.name: server for server in servers}, unjoined, leaderless)

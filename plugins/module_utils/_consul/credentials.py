@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Carry today's ACL policies, roles and tokens across a restore, which replaces them with those of the snapshot."""
+"""Preserve the current ACL policies, roles and tokens across a restore, which replaces them with the snapshot's."""
 
 from __future__ import annotations
 
@@ -17,75 +17,75 @@ from ansible_collections.holdfast.platform.plugins.module_utils._consul.model im
 from ansible_collections.holdfast.platform.plugins.module_utils._consul.state import granted
 from ansible_collections.holdfast.platform.plugins.module_utils._host import durable
 
-#: By kind, in the order in which they depend on each other: each object's `id` and `body`, by its name or secret.
+#: ACL objects by kind, in dependency order. Each object has `id` and `body`, and is keyed by its name or secret.
 Acls = dict[str, dict[str, dict[str, Any]]]
-#: The prefix of the IDs of Consul's own policies and of the anonymous token.
+#: The ID prefix of Consul's built-in policies and of the anonymous token.
 BUILT_IN = "00000000-0000-0000-0000-"
-#: Seconds for which the objects that an interrupted restore saved still count as today's.
+#: Seconds for which the objects saved by an interrupted restore still count as current.
 VALID = 86400
 
 
 def read(client: Client) -> Acls:
-    """Return all but the built-in objects, the client's own token, and the tokens of logins to an auth method."""
-    found: Acls = {"policy": {}, "role": {}, "token": {}}
-    for one in client.get(path("acl/policies")) or ():
-        if not one["ID"].startswith(BUILT_IN):
-            policy = client.get(path("acl/policy", one["ID"]), absent={})
+    """Return all ACL objects except the built-in ones, the client's own token, and tokens from auth method logins."""
+    acls: Acls = {"policy": {}, "role": {}, "token": {}}
+    for item in client.get(path("acl/policies")) or ():
+        if not item["ID"].startswith(BUILT_IN):
+            policy = client.get(path("acl/policy", item["ID"]), absent={})
             body = full({field: policy.get(field) for field in ("Name", "Description", "Rules", "Datacenters")})
-            found["policy"][one["Name"]] = {"id": one["ID"], "body": body}
-    for one in client.get(path("acl/roles")) or ():
-        found["role"][one["Name"]] = {"id": one["ID"], "body": {"Name": one["Name"], **_grants(one)}}
-    for one in client.get(path("acl/tokens")) or ():
-        if not (one["AccessorID"].startswith(BUILT_IN) or one["SecretID"] == client.token or one.get("AuthMethod")):
-            fixed = full({field: one.get(field) for field in ("SecretID", "Local", "ExpirationTime")})
-            found["token"][one["SecretID"]] = {"id": one["AccessorID"], "body": {**fixed, **_grants(one)}}
-    return found
+            acls["policy"][item["Name"]] = {"id": item["ID"], "body": body}
+    for item in client.get(path("acl/roles")) or ():
+        acls["role"][item["Name"]] = {"id": item["ID"], "body": {"Name": item["Name"], **_grants(item)}}
+    for item in client.get(path("acl/tokens")) or ():
+        if not (item["AccessorID"].startswith(BUILT_IN) or item["SecretID"] == client.token or item.get("AuthMethod")):
+            fixed = full({field: item.get(field) for field in ("SecretID", "Local", "ExpirationTime")})
+            acls["token"][item["SecretID"]] = {"id": item["AccessorID"], "body": {**fixed, **_grants(item)}}
+    return acls
 
 
-def _grants(one: Mapping[str, Any]) -> dict[str, Any]:
-    return {**granted(one), **full({"TemplatedPolicies": one.get("TemplatedPolicies")})}
+def _grants(item: Mapping[str, Any]) -> dict[str, Any]:
+    return {**granted(item), **full({"TemplatedPolicies": item.get("TemplatedPolicies")})}
 
 
 def save(client: Client, file: Path) -> Acls:
-    """Return today's objects, and keep them in a file.
+    """Return the current ACL objects, and save them to a file.
 
-    What an interrupted restore left in that file takes precedence: the cluster may hold the snapshot's by now.
+    Objects that an interrupted restore saved there take precedence, because the snapshot may already be restored.
     """
-    today = read(client)
+    current = read(client)
     if file.exists() and time.time() - file.stat().st_mtime < VALID:
-        earlier = json.loads(file.read_text(encoding="utf-8"))
-        today = {kind: {**objects, **earlier[kind]} for kind, objects in today.items()}
-    durable.write(file, json.dumps(today), 0o600)
-    return today
+        saved = json.loads(file.read_text(encoding="utf-8"))
+        current = {kind: {**objects, **saved[kind]} for kind, objects in current.items()}
+    durable.write(file, json.dumps(current), 0o600)
+    return current
 
 
 def reapply(client: Client, today: Acls) -> tuple[list[str], list[str]]:
-    """Write today's objects where the restored cluster lacks them or differs.
+    """Write the current ACL objects that are missing or different in the restored cluster.
 
-    Returns the objects that Consul did not accept, and the tokens that only the snapshot had, except those that the
-    site declares or prunes. Neither list names a secret.
+    Returns the objects that Consul rejected, and the tokens that exist only in the snapshot, except those that the
+    site declares or prunes. Neither list contains a secret.
     """
     restored = read(client)
     for kind, objects in today.items():
-        for name, one in objects.items():
+        for name, item in objects.items():
             old = restored[kind].get(name)
             with contextlib.suppress(Refused, Unsure):  # the result is read back below
                 if old is None:
-                    accessor = {"AccessorID": one["id"]} if kind == "token" else {}
-                    client.write("PUT", path("acl", kind), {**one["body"], **accessor})
-                elif old["body"] != one["body"]:
-                    client.write("PUT", path("acl", kind, old["id"]), one["body"])
-    now = read(client)
-    lost = [
-        _label(kind, one)
+                    accessor = {"AccessorID": item["id"]} if kind == "token" else {}
+                    client.write("PUT", path("acl", kind), {**item["body"], **accessor})
+                elif old["body"] != item["body"]:
+                    client.write("PUT", path("acl", kind, old["id"]), item["body"])
+    actual = read(client)
+    rejected = [
+        _label(kind, item)
         for kind, objects in today.items()
-        for name, one in objects.items()
-        if now[kind].get(name, {}).get("body") != one["body"]
+        for name, item in objects.items()
+        if actual[kind].get(name, {}).get("body") != item["body"]
     ]
-    returned = [_label("token", one) for name, one in now["token"].items() if name not in today["token"]]
-    return lost, [label for label in returned if "[holdfast " not in label]
+    revived = [_label("token", item) for name, item in actual["token"].items() if name not in today["token"]]
+    return rejected, [label for label in revived if "[holdfast " not in label]
 
 
-def _label(kind: str, one: Mapping[str, Any]) -> str:
-    body = one["body"]
-    return f"token {one['id']} ({body.get('Description', '')})" if kind == "token" else f"{kind} {body['Name']}"
+def _label(kind: str, item: Mapping[str, Any]) -> str:
+    body = item["body"]
+    return f"token {item['id']} ({body.get('Description', '')})" if kind == "token" else f"{kind} {body['Name']}"

@@ -16,11 +16,11 @@ from typing import Any
 
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
 
-#: Fields that Consul adds to an entry or to a source of intentions.
+#: Fields that Consul adds to an entry or to an intention source.
 COMPUTED = frozenset(
     "CreateIndex ModifyIndex Hash Precedence LegacyID LegacyMeta LegacyCreateTime LegacyUpdateTime Status".split()  # noqa: SIM905
 )
-#: Fields of Consul Enterprise.
+#: Consul Enterprise fields.
 TENANCY = ("Partition", "Namespace")
 #: Free-form maps and pointers, which Consul stores as they are: zero and false differ from unset.
 VERBATIM = frozenset(("Config", "Arguments", "Limits", "EnforcingConsecutive5xx", "MaxEjectionPercent"))
@@ -32,31 +32,31 @@ _UNITS = {"h": 3600 * _SECOND, "m": 60 * _SECOND, "s": _SECOND, "ms": 10**6, "µ
 _PART = r"([0-9]+(?:\.[0-9]+)?)(ms|µs|us|ns|h|m|s)"
 
 
-def body(given: Mapping[str, Any], where: str) -> dict[str, Any]:
+def body(declared: Mapping[str, Any], where: str) -> dict[str, Any]:
     """Return a declared entry without the fields that Consul computes. Raises Failed."""
-    if not given.get("Kind") or not (given.get("Name") or given["Kind"] == "mesh"):
-        raise Failed(f"{where}: needs Kind and Name, and all else as `consul config read` prints it")
-    meta, sources = given.get("Meta") or {}, given.get("Sources") or []
+    if not declared.get("Kind") or not (declared.get("Name") or declared["Kind"] == "mesh"):
+        raise Failed(f"{where}: needs Kind and Name; write the other fields as `consul config read` prints them")
+    meta, sources = declared.get("Meta") or {}, declared.get("Sources") or []
     if not isinstance(meta, Mapping) or not all(isinstance(value, str) for value in meta.values()):
-        raise Failed(f"{where}.Meta: must be a mapping of strings; put numbers and booleans into quotes")
+        raise Failed(f"{where}.Meta: must be a mapping of strings; quote numbers and booleans")
     if not isinstance(sources, list) or not all(isinstance(source, Mapping) for source in sources):
         raise Failed(f"{where}.Sources: must be a list of mappings, each with Name")
-    for place, part in [(where, given), *((f"{where}.Sources[{n}]", source) for n, source in enumerate(sources))]:
+    for location, part in [(where, declared), *((f"{where}.Sources[{n}]", source) for n, source in enumerate(sources))]:
         for key in TENANCY:
             if part.get(key) not in (None, "", "default"):
-                raise Failed(f"{place}.{key}: namespaces and partitions are not supported; remove it")
-    return _declarable(given)
+                raise Failed(f"{location}.{key}: namespaces and partitions are not supported; remove it")
+    return _declarable(declared)
 
 
 def normalized(entry: Mapping[str, Any]) -> dict[str, Any]:
     """Return the form that a declared entry and the same entry read from Consul have in common."""
-    found: dict[str, Any] = _canonical(_declarable(entry))
-    if found.get("Kind") == "service-intentions":
-        sources = [{"Type": "consul", **source} for source in found.get("Sources", ())]
-        found["Sources"] = sorted(sources, key=lambda source: (str(source.get("Name")), str(source.get("Peer", ""))))
-    if found.get("Kind") == "ingress-gateway" and "Listeners" in found:
-        found["Listeners"] = [{"Protocol": "tcp", **listener} for listener in found["Listeners"]]
-    return found
+    result: dict[str, Any] = _canonical(_declarable(entry))
+    if result.get("Kind") == "service-intentions":
+        sources = [{"Type": "consul", **source} for source in result.get("Sources", ())]
+        result["Sources"] = sorted(sources, key=lambda source: (str(source.get("Name")), str(source.get("Peer", ""))))
+    if result.get("Kind") == "ingress-gateway" and "Listeners" in result:
+        result["Listeners"] = [{"Protocol": "tcp", **listener} for listener in result["Listeners"]]
+    return result
 
 
 def _declarable(entry: Mapping[str, Any]) -> dict[str, Any]:
@@ -72,14 +72,14 @@ def _canonical(value: Any, field: str = "") -> Any:
     if field in VERBATIM:
         return value
     if isinstance(value, Mapping):
-        fields = {str(key): _canonical(one, "" if field == "Meta" else key) for key, one in value.items()}
+        fields = {str(key): _canonical(item, "" if field == "Meta" else key) for key, item in value.items()}
         return {
-            key: one
-            for key, one in fields.items()
-            if one not in (None, "", [], {}) and (one != 0 or key in VERBATIM)  # False == 0
+            key: item
+            for key, item in fields.items()
+            if item not in (None, "", [], {}) and (item != 0 or key in VERBATIM)  # False == 0
         }
     if isinstance(value, (list, tuple)):
-        return [_canonical(one, field) for one in value]
+        return [_canonical(item, field) for item in value]
     if isinstance(value, float) and value.is_integer():
         return int(value)
     return _string(value, field) if isinstance(value, str) else value

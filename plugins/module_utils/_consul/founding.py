@@ -1,10 +1,10 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""How a Consul cluster begins: its servers together, once, and its first token from the site's secrets.
+"""Bootstrap a Consul cluster: start all servers together once, then bootstrap ACLs with the site's management token.
 
-A server that runs without data founds nothing: it waits to be let in by a leader. Whether there is a cluster is asked
-of the servers themselves, who say what their data know of others.
+A server that starts without data does not bootstrap; it waits for a leader to add it. To detect an existing cluster,
+each server is queried for the Raft peers in its own data.
 """
 
 from __future__ import annotations
@@ -21,67 +21,67 @@ from ansible_collections.holdfast.platform.plugins.module_utils._host import dur
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed, run
 from ansible_collections.holdfast.platform.plugins.module_utils._host.wait import REAL, Clock, until
 
-#: The policy that allows everything (agent/structs/acl.go).
+#: The ID of the global-management policy (agent/structs/acl.go).
 MANAGEMENT = "00000000-0000-0000-0000-000000000001"
-#: What the next start is told besides; the unit removes it, so that no later one is. systemd reads it for root, so it
-#: does not lie where the service writes.
+#: Extra arguments for the next start only; the unit deletes the file. systemd reads it as root, so it is outside the
+#: directories that the service can write to.
 ENVIRONMENT = Path("/var/lib/holdfast/consul/first-start.env")
 
 
 def judge(found: Mapping[str, Sequence[str] | str]) -> bool | str:
-    """Whether there is a cluster, from what each member knows; a text when that can't be told yet."""
-    if any(known and not isinstance(known, str) for known in found.values()):
+    """Return whether a cluster exists, based on each member's peers, or an error message if that is not known yet."""
+    if any(peers and not isinstance(peers, str) for peers in found.values()):
         return True
-    silent = {name: known for name, known in found.items() if isinstance(known, str)}
-    if not silent:
+    unreachable = {name: peers for name, peers in found.items() if isinstance(peers, str)}
+    if not unreachable:
         return False
     return (
-        f"no Consul server knows of a cluster, and {', '.join(sorted(silent))} may have its data, but does not answer: "
-        f"{'; '.join(silent.values())}. Start it. A new cluster is formed by all its members in one run "
-        "(without --limit)"
+        f"no reachable Consul server belongs to a cluster, and {', '.join(sorted(unreachable))} may have cluster data "
+        f"but is unreachable: {'; '.join(unreachable.values())}. Start it. Bootstrapping a new cluster needs all "
+        "servers in one run (without --limit)"
     )
 
 
-def _peers(answer: cluster.Answer | str) -> Sequence[str] | str:
-    return answer if isinstance(answer, str) else answer.peers
+def _peers(status: cluster.Answer | str) -> Sequence[str] | str:
+    return status if isinstance(status, str) else status.peers
 
 
 def formed(members: Mapping[str, str], access: Access, seconds: float, clock: Clock = REAL) -> bool:
-    """Whether there is a cluster; with a leader, when there is one. Raises Failed when it can't be told."""
-    found: bool | str = ""
+    """Return whether a cluster exists, and wait for its leader if so. Raises Failed if this cannot be determined."""
+    exists: bool | str = ""
 
-    def look() -> str:
-        nonlocal found
-        found = judge({name: _peers(cluster.ask(url, access)) for name, url in members.items()})
-        return found if isinstance(found, str) else ""
+    def poll() -> str:
+        nonlocal exists
+        exists = judge({name: _peers(cluster.ask(url, access)) for name, url in members.items()})
+        return exists if isinstance(exists, str) else ""
 
-    if reason := until(look, seconds, 1, clock):
+    if reason := until(poll, seconds, 1, clock):
         raise Failed(reason)
-    if found:
+    if exists:
         wait(members, access, seconds, clock)
-    return bool(found)
+    return bool(exists)
 
 
 def wait(members: Mapping[str, str], access: Access, seconds: float, clock: Clock = REAL) -> None:
-    """Wait until somebody leads. Raises Failed after seconds."""
+    """Wait until the cluster has a leader. Raises Failed on timeout."""
 
-    def look() -> str:
+    def poll() -> str:
         try:
             with Client(list(members.values()), ca=access.ca, timeout=cluster.PATIENCE) as client:
-                return "" if client.get(path("status/leader")) else "no server leads"
+                return "" if client.get(path("status/leader")) else "no server is the leader"
         except Failed as error:
             return str(error)
 
-    if reason := until(look, seconds, 0.5, clock):
+    if reason := until(poll, seconds, 0.5, clock):
         raise Failed(
-            f"Consul has no leader after {seconds:g} s: {reason}. It needs a majority of its servers: start them"
+            f"Consul has no leader after {seconds:g} s: {reason}. Start a majority of the servers to reach quorum"
         )
 
 
 def found(unit: str, size: int) -> None:
-    """Start this server as one of `size` that form a cluster as soon as all of them see each other.
+    """Start this server with `-bootstrap-expect`, so that the cluster bootstraps once `size` servers see each other.
 
-    Consul itself asks the others first whether one of them has a cluster already, and joins that.
+    Consul first checks whether one of the other servers already belongs to a cluster, and joins that cluster if so.
     """
     ENVIRONMENT.parent.mkdir(mode=0o755, parents=True, exist_ok=True)
     durable.write(ENVIRONMENT, f"CONSUL_FIRST_START=-bootstrap-expect={size}\n")
@@ -89,50 +89,51 @@ def found(unit: str, size: int) -> None:
 
 
 def enter(client: Client, tokens: Sequence[str], clock: Clock = REAL) -> bool:
-    """Get in with one of the site's tokens; the first becomes the cluster's own when that has none yet.
+    """Authenticate with one of the site's tokens. If ACLs are not bootstrapped yet, bootstrap them with the first one.
 
-    Returns whether it had none. Raises Failed when the cluster has others.
+    Returns whether ACLs were bootstrapped. Raises Failed if the cluster accepts only other tokens.
     """
 
     def attempt() -> str:
         try:
             return "" if cluster.admitted(client, tokens) else consul.UNKNOWN
-        except (consul.Refused, Unreachable) as error:  # a leader that has just been chosen reads its data first
+        except (consul.Refused, Unreachable) as error:  # a newly elected leader is still loading its data
             return str(error)
 
-    reason = until(lambda: "" if (said := attempt()) == consul.UNKNOWN else said, 30, 0.5, clock)
+    reason = until(lambda: "" if (problem := attempt()) == consul.UNKNOWN else problem, 30, 0.5, clock)
     if reason:
         raise Failed(reason)
     if client.token:
         return False
     refusal = _bootstrap(client, tokens[0])
-    # A server that has just joined does not know the tokens of its cluster yet.
+    # A server that has just joined has not replicated the tokens yet.
     if reason := until(attempt, 15, 0.5, clock):
-        raise Failed(refusal or f"Consul does not take the token that it was given as its first: {reason}")
+        raise Failed(refusal or f"Consul rejects the management token after ACL bootstrap: {reason}")
     return not refusal
 
 
 def _bootstrap(client: Client, token: str) -> str:
-    """Let the cluster have its first token; why it did not take one, when it has others.
+    """Bootstrap the ACL system with the token. Return an error message if it is already bootstrapped.
 
-    Up to version 1.14 it draws one itself, which is used once, for ours.
+    Up to version 1.14, Consul generates its own bootstrap token, which is used once to create ours.
     """
     try:
-        first = client.write("PUT", path("acl/bootstrap"), {"BootstrapSecret": token})
+        initial = client.write("PUT", path("acl/bootstrap"), {"BootstrapSecret": token})
     except consul.Refused as refusal:
         if "no longer allowed" not in str(refusal):
             raise
         return (
-            "this Consul has its first token already, and it is none of the site's secret consul/management: somebody "
-            "else has set it up, or a run was killed just then. Import the token that is in force (holdfast "
-            f"secrets import), or let Consul forget it: docs/services/consul.md, No way in. It says: {refusal}"
+            "the ACL system is already bootstrapped, and not with the site's secret consul/management: it was set up "
+            "outside Holdfast, or a run was killed during ACL bootstrap. Import the active token (holdfast secrets "
+            "import), or reset the ACL bootstrap: see 'lost management token' in docs/services/consul.md. "
+            f"Consul reported: {refusal}"
         )
-    if first["SecretID"] == token:
+    if initial["SecretID"] == token:
         return ""
-    client.token = first["SecretID"]
-    with contextlib.suppress(consul.Unsure):  # whether ours is there is looked at in any case
+    client.token = initial["SecretID"]
+    with contextlib.suppress(consul.Unsure):  # the result is read back below
         body = {"SecretID": token, "Description": "holdfast-management", "Policies": [{"ID": MANAGEMENT}]}
         client.write("PUT", path("acl/token"), body)
     if cluster.admitted(client, [token]):
-        client.write("DELETE", path("acl/token", first["AccessorID"]))
+        client.write("DELETE", path("acl/token", initial["AccessorID"]))
     return ""

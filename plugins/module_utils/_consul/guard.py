@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The guard of Consul: servers that autopilot calls healthy, and a majority of them."""
+"""The Consul guard: a server may stop only if autopilot reports the others as healthy and they keep quorum."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ from ansible_collections.holdfast.platform.plugins.module_utils._consul import c
 from ansible_collections.holdfast.platform.plugins.module_utils._consul.client import path
 from ansible_collections.holdfast.platform.plugins.module_utils._consul.cluster import Access, Reading, Server
 
-#: The first version in which a leader can be asked to hand over.
+#: The first version that supports leadership transfer.
 TRANSFERS = (1, 15)
 
 
@@ -24,7 +24,7 @@ def _numbers(version: str) -> tuple[int, ...]:
 
 @dataclass(frozen=True)
 class State:
-    """One look."""
+    """The cluster state at one point in time."""
 
     reading: Reading
 
@@ -32,74 +32,74 @@ class State:
         return [server for _, server in sorted(self.reading.servers.items()) if server.name != name]
 
     def down(self, name: str) -> bool:
-        """Tell whether the member gives no answer, or is part of no cluster yet."""
+        """Return whether the member is unreachable or has not joined a cluster yet."""
         return name in self.reading.silent or name in self.reading.alone
 
     def leads(self, name: str) -> bool:
-        """Tell whether the member leads."""
+        """Return whether the member is the leader."""
         return self.reading.leader == name
 
     def reasons(self, name: str) -> list[str]:
-        """Say why the member may not stop now. A cluster of one has nothing to lose by order."""
+        """Return the reasons why the member may not stop now. A single-server cluster has no redundancy to protect."""
         if self.down(name) or len(self.reading.members) == 1:
             return []
         if self.reading.error:
-            return [f"Consul can't be asked: {self.reading.error}"]
-        known = self.reading.servers
-        others = sorted({*known, *self.reading.members} - {name})
-        found = [reason for other in others if (reason := self.reading.unfit(other))]
+            return [f"cannot query Consul: {self.reading.error}"]
+        servers = self.reading.servers
+        others = sorted({*servers, *self.reading.members} - {name})
+        problems = [reason for other in others if (reason := self.reading.unfit(other))]
         if not self.reading.leader:
-            found.append("no server leads")
-        voters = [server for server in known.values() if server.voter]
-        left = sum(1 for server in voters if server.name != name and not self.reading.unfit(server.name))
+            problems.append("no server is the leader")
+        voters = [server for server in servers.values() if server.voter]
+        remaining = sum(1 for server in voters if server.name != name and not self.reading.unfit(server.name))
         quorum = len(voters) // 2 + 1
-        if left < quorum:
-            found.append(f"{left} healthy of {len(voters)} voters would be left, and the quorum is {quorum}")
-        return found
+        if remaining < quorum:
+            problems.append(f"{remaining} healthy of {len(voters)} voters would be left, and the quorum is {quorum}")
+        return problems
 
     def successor(self, name: str) -> str:
-        """Name the healthy voter with the newest log; nobody where Consul can't be asked to let it lead.
+        """Return the healthy voter with the highest log index; empty if Consul cannot transfer leadership.
 
-        The others choose a leader by themselves then, once this one is silent.
+        In that case, the other servers elect a new leader after this one stops.
         """
         leader = self.reading.servers.get(name)
         if leader is None or _numbers(leader.version) < TRANSFERS:
             return ""
-        fit = [server for server in self._others(name) if not self.reading.unfit(server.name)]
-        return max(fit, key=lambda server: server.index).name if fit else ""
+        candidates = [server for server in self._others(name) if not self.reading.unfit(server.name)]
+        return max(candidates, key=lambda server: server.index).name if candidates else ""
 
     def missing(self, name: str, before: State) -> list[str]:  # noqa: ARG002 - the interface
-        """Say what keeps the member from being a healthy voter of a cluster with a leader."""
+        """Return the reasons why the member is not yet a healthy voter in a cluster with a leader."""
         if self.reading.error:
             return [self.reading.error]
-        found = [self.reading.unfit(name), "" if self.reading.leader else "no server leads"]
-        return [reason for reason in found if reason]
+        problems = [self.reading.unfit(name), "" if self.reading.leader else "no server is the leader"]
+        return [reason for reason in problems if reason]
 
 
 class Adapter:
-    """Reaches every server, given by name with its URL."""
+    """The guard's connection to the servers. `members` maps each name to its URL."""
 
     units = frozenset(("consul.service",))
     leaders = False
 
     def __init__(self, members: Mapping[str, str], access: Access) -> None:
-        """Keep how to reach them."""
+        """Store the server URLs and credentials."""
         self.members, self.access = dict(members), access
 
     def load(self) -> State:
-        """Ask all."""
+        """Query all servers."""
         return State(cluster.read(self.members, self.access))
 
     def hand_over(self, name: str, successor: str) -> None:
-        """Ask the leader, which name is, to let successor lead."""
+        """Transfer leadership from `name`, the current leader, to `successor`."""
         target = self.load().reading.servers[successor].id
         with self.access.client([self.members[name]]) as client:
             client.write("POST", path("operator/raft/transfer-leader"), id=target)
 
 
-def made(given: Mapping[str, Any]) -> Adapter:
-    """Make it out of the option `guard`."""
-    return Adapter(given["members"], Access(given["access"]["ca"], [given["access"]["password"]]))
+def made(options: Mapping[str, Any]) -> Adapter:
+    """Create the adapter from the `guard` option."""
+    return Adapter(options["members"], Access(options["access"]["ca"], [options["access"]["password"]]))
 
 
 GUARDS = {"consul": made}

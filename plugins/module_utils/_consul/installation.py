@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What a host has of Consul: the binary, data, and services that applications registered at its agent."""
+"""Inspect the local Consul installation: the binary, the data, and services registered with the agent."""
 
 from __future__ import annotations
 
@@ -23,9 +23,9 @@ def version(current: Path = CURRENT) -> str:
 
 
 def held_version(current: Path = CURRENT, data: Path = DATA, *, server: bool) -> str:
-    """Return the installed version if the host has data, which only an upgrade may change; else an empty string.
+    """Return the installed version if the host has data, or an empty string. Only an upgrade may change that version.
 
-    What `raft` holds depends on the version: `raft.db` or `wal/`.
+    The `raft` directory contains `raft.db` or `wal/`, depending on the version.
     """
     has_data = (data / ("raft" if server else "node-id")).exists()
     return version(current) if has_data else ""
@@ -47,7 +47,7 @@ def anonymous_services(tokens: Path = TOKENS, data: Path = DATA) -> list[str]:
     """
     default = _json(tokens).get("acl", {}).get("tokens", {}).get("default")
     stored = [_json(file) for file in data.glob("services/*") if file.is_file()]
-    return sorted({one["Service"]["Service"] for one in stored if default and one.get("Token") == default})
+    return sorted({service["Service"]["Service"] for service in stored if default and service.get("Token") == default})
 
 
 def _json(file: Path) -> dict[str, Any]:

@@ -1,10 +1,10 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The keys that encrypt the servers' gossip: each member reads with all of them, and writes with one.
+"""Manage the gossip encryption keyring. Each member decrypts with any installed key and encrypts with the primary key.
 
-A new one is known to everybody before anybody uses it, and an old one goes when nobody does. What a file says counts at
-a member's very first start only.
+A new key is installed on all members before it becomes primary, and an old key is removed once it is unused. The key in
+the configuration file applies only to a member's first start.
 """
 
 from __future__ import annotations
@@ -16,7 +16,7 @@ from ansible_collections.holdfast.platform.plugins.module_utils._consul.client i
 
 
 class Turn(NamedTuple):
-    """One request to the ring. words tell it without the key."""
+    """One keyring request. `words` describes it without revealing the key."""
 
     method: str
     key: str
@@ -24,28 +24,31 @@ class Turn(NamedTuple):
 
 
 def plan(rings: Iterable[Mapping[str, Any]], accepted: Sequence[str], former: Iterable[str]) -> list[Turn]:
-    """What the rings lack. rings: what `operator/keyring` says; accepted: the keys in force, the one to use first.
+    """Return the requests that bring the keyrings up to date.
 
-    former: keys that the site had, which go. Others are left alone.
+    rings: the response of `operator/keyring`. accepted: the valid keys, the primary first. former: the site's retired
+    keys, which are removed. Other keys are left alone.
     """
     if not accepted:
         return []
     pools = list(rings)
 
-    def everywhere(kind: str, key: str) -> bool:
+    def on_all_members(kind: str, key: str) -> bool:
         return all(pool.get(kind, {}).get(key, 0) >= pool["NumNodes"] for pool in pools)
 
-    turns = [
-        Turn("POST", key, "let all members know another gossip key") for key in accepted if not everywhere("Keys", key)
+    requests = [
+        Turn("POST", key, "install a new gossip key on all members")
+        for key in accepted
+        if not on_all_members("Keys", key)
     ]
-    if not everywhere("PrimaryKeys", accepted[0]):
-        turns.append(Turn("PUT", accepted[0], "use another gossip key"))
-    known = {key for pool in pools for key in pool.get("Keys", {})}
-    gone = sorted(set(former) & known - set(accepted))
-    return turns + [Turn("DELETE", key, "forget an old gossip key") for key in gone]
+    if not on_all_members("PrimaryKeys", accepted[0]):
+        requests.append(Turn("PUT", accepted[0], "change the primary gossip key"))
+    installed = {key for pool in pools for key in pool.get("Keys", {})}
+    obsolete = sorted(set(former) & installed - set(accepted))
+    return requests + [Turn("DELETE", key, "remove an old gossip key") for key in obsolete]
 
 
-def carry_out(client: Client, turns: Iterable[Turn]) -> None:
-    """Tell the ring; each request is over when every member has answered. Raises Failed."""
-    for turn in turns:
-        client.write(turn.method, path("operator/keyring"), {"Key": turn.key})
+def carry_out(client: Client, requests: Iterable[Turn]) -> None:
+    """Send the keyring requests. Each one completes when all members have responded. Raises Failed."""
+    for request in requests:
+        client.write(request.method, path("operator/keyring"), {"Key": request.key})

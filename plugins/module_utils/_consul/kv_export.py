@@ -15,7 +15,7 @@ FIELDS = ("key", "flags", "value", "namespace", "partition")
 
 
 class Pair(NamedTuple):
-    """One key. Bytes of the value that are not UTF-8 are surrogates."""
+    """One KV pair. Bytes of the value that are not valid UTF-8 are escaped as surrogates."""
 
     key: str
     value: str
@@ -23,7 +23,7 @@ class Pair(NamedTuple):
 
 
 def pairs(file: str, content: Any) -> Iterator[Pair]:
-    """Yield the keys of one export. Raises Failed, which names file and key but no value."""
+    """Yield the KV pairs of one export. Raises Failed with the file and key, but never a value."""
     if not isinstance(content, list):
         raise Failed(f"{file}: not an export of `consul kv export`, which is a list of objects with key and value")
     for number, item in enumerate(content, 1):
@@ -36,7 +36,7 @@ def pairs(file: str, content: Any) -> Iterator[Pair]:
         if any(item.get(field) not in (None, "", "default") for field in ("namespace", "partition")):
             raise Failed(f"{where}: namespaces and partitions are not supported")
         if isinstance(flags, bool) or not isinstance(flags, int) or not 0 <= flags < 2**64:
-            raise Failed(f"{where}: flags must be a whole number, 0 or more")
+            raise Failed(f"{where}: flags must be a non-negative integer")
         try:
             value = base64.b64decode(item["value"], validate=True)
         except (KeyError, TypeError, ValueError):

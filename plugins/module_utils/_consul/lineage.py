@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Detect backups of more than one cluster.
 
-After a total loss, somebody may bootstrap an empty cluster, whose backups are then the newest.
+After a total loss, an operator may bootstrap an empty cluster, whose backups then become the latest.
 """
 
 from __future__ import annotations
@@ -16,28 +16,28 @@ from ansible_collections.holdfast.platform.plugins.module_utils._copies.restic i
 
 
 def ambiguity(backups: Sequence[Copy], describe: Callable[[Copy], Mapping[str, Any]]) -> str:
-    """Return why the newest backup cannot be taken without being named; empty if all are of one cluster.
+    """Return the reason why a backup must be selected explicitly; empty if all backups are from one cluster.
 
-    describe returns the `figures` of a backup's manifest, and is slow. Older backups name no cluster: for them, a Raft
-    index that went down shows that a new cluster began.
+    `describe` returns the `figures` of a backup's manifest, and is slow. Older backups have no cluster ID; for those, a
+    drop in the Raft index indicates a new cluster.
     """
-    ordered, about = sorted(backups, key=lambda backup: backup.time), cache(describe)
+    ordered, metadata = sorted(backups, key=lambda backup: backup.time), cache(describe)
     if len(ordered) < 2:  # noqa: PLR2004 - nothing to choose from
         return ""
     newest = ordered[-1]
-    cluster = about(newest).get("cluster")
+    cluster = metadata(newest).get("cluster")
     low, high = 0, len(ordered) - 1
     while low < high:  # find the first backup of the newest cluster
         middle = (low + high) // 2
-        low, high = (low, middle) if about(ordered[middle]).get("cluster") == cluster else (middle + 1, high)
+        low, high = (low, middle) if metadata(ordered[middle]).get("cluster") == cluster else (middle + 1, high)
     if low == 0:
         return ""
     previous = ordered[low - 1]
-    named = cluster and about(previous).get("cluster")
-    if not named and about(previous)["index"] <= about(ordered[low])["index"]:
+    have_ids = cluster and metadata(previous).get("cluster")
+    if not have_ids and metadata(previous)["index"] <= metadata(ordered[low])["index"]:
         return ""
     return (
-        f"there are backups of more than one Consul cluster. The newest is {newest}, with {about(newest)['keys']} "
-        f"keys. The last of the previous cluster is {previous}, with {about(previous)['keys']} keys. Name the one to "
-        f"restore, such as -e consul_restore_time={previous.id[:8]} (holdfast: --to {previous.id[:8]})"
+        f"there are backups of more than one Consul cluster. The latest is {newest}, with {metadata(newest)['keys']} "
+        f"keys. The last of the previous cluster is {previous}, with {metadata(previous)['keys']} keys. Select one to "
+        f"restore, for example with -e consul_restore_time={previous.id[:8]} (holdfast: --to {previous.id[:8]})"
     )

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""How a token of Consul is tried."""
+"""Login check for Consul tokens."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ from ansible_collections.holdfast.platform.plugins.module_utils._host.login impo
 
 
 def show(login: Login, host: str, user: str, password: str) -> None:  # noqa: ARG001 - a token has no user
-    """Ask a server what the token is."""
+    """Check that a server accepts the token."""
     with consul.Client([login.url(host)], ca=login.ca, token=password) as client:
         try:
             client.get(consul.path("acl/token/self"))

@@ -1,13 +1,13 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What a site declares in Consul and what Consul holds, in one form, and the mark by which a site knows its own.
+"""A common representation for declared and live Consul objects, and the marker that identifies a site's objects.
 
-A form is what Consul's interface takes and gives, without what is empty and what Consul computes itself. The mark is
-part of the form: who declared it, and a digest of all the rest. So an object whose mark still fits was declared by this
-site, and nobody has changed it since. It stands in the description; in `Meta` of a configuration entry; in the flags of
-a key, which a write by anybody else sets to 0. A prepared query has no place for it: a key of the site holds the marks
-of all.
+A spec is an object in Consul's API format, without empty and computed fields. The ownership marker is part of the spec
+and consists of the owner and a digest of all other fields. If the marker matches, this site declared the object and it
+has not been modified since. The marker is stored in the description, in `Meta` for a configuration entry, or in the
+flags for a KV key, which a write by anyone else resets to 0. A prepared query has no field for it, so one KV key per
+site stores the markers of all its queries.
 """
 
 from __future__ import annotations
@@ -24,7 +24,7 @@ from ansible_collections.holdfast.platform.plugins.module_utils._host.run import
 
 Form = Mapping[str, Any]
 
-#: Configuration entries in the order in which they build on each other.
+#: Configuration entry kinds, in dependency order.
 ENTRIES = (
     "proxy-defaults",
     "mesh",
@@ -37,30 +37,32 @@ ENTRIES = (
     "terminating-gateway",
     "exported-services",
 )
-#: The directory of the keys that Holdfast keeps for itself.
+#: The KV prefix that is reserved for Holdfast.
 RESERVED = "holdfast/"
-#: Bytes of a value: a transaction takes 512 KiB, in which it is written with four letters for three bytes.
+#: Maximum value size in bytes. A transaction is limited to 512 KiB, and base64 turns three bytes into four.
 LARGEST = 380 * 1024
 _MARK = re.compile(r" ?\[holdfast (\S+) ([0-9a-f]{12})\]$")
 _NAME = re.compile(r"[A-Za-z0-9_-]{1,128}")
 
 
 class Key(NamedTuple):
-    """What kind of object (policy, role, token, kv, or the kind of an entry), and its name."""
+    """An object's kind (policy, role, token, kv, or a configuration entry kind) and name."""
 
     kind: str
     name: str
 
     def __str__(self) -> str:
-        """Tell it to a person."""
+        """Return the kind and name, for messages."""
         return f"{self.kind} {self.name}"
 
 
 @dataclass(frozen=True)
 class Wishes:
-    """Everything that is declared: forms with their marks. secrets: the tokens' values by the names of their keys;
-    former: values that the site's secrets had, whose tokens go in any case; author: who wishes it, for the history;
-    bodies: configuration entries as they were declared, which is how they are sent."""
+    """The desired state: the specs of all declared objects, with their markers.
+
+    secrets: token secrets by key name. former: retired secrets, whose tokens are always deleted. author: the name to
+    record in the change history. bodies: configuration entries as declared, which is how they are sent.
+    """
 
     owner: str
     forms: Mapping[Key, Form]
@@ -70,86 +72,86 @@ class Wishes:
     bodies: Mapping[Key, Form] = field(default_factory=dict)
 
 
-def digest(form: Form, length: int = 12) -> str:
-    """A short digest of a form, the same whatever the order of its keys."""
-    return hashlib.sha256(json.dumps(form, sort_keys=True).encode()).hexdigest()[:length]
+def digest(spec: Form, length: int = 12) -> str:
+    """Return a short digest of a spec, independent of key order."""
+    return hashlib.sha256(json.dumps(spec, sort_keys=True).encode()).hexdigest()[:length]
 
 
 def flags(owner: str, name: str, value: str) -> int:
-    """The flags of a key that the site has declared; 48 bits, which every reader of JSON keeps."""
+    """Return the flags that mark a key as declared by the site. They use 48 bits, which any JSON parser preserves."""
     return int(digest({"owner": owner, "key": name, "value": value}), 16) or 1
 
 
-def marked(key: Key, form: Form, owner: str) -> Form:
-    """The form with the site's mark."""
+def marked(key: Key, spec: Form, owner: str) -> Form:
+    """Return the spec with the site's marker added."""
     if key.kind == "kv":
-        return {**form, "Flags": flags(owner, key.name, form["Value"])}
+        return {**spec, "Flags": flags(owner, key.name, spec["Value"])}
     if key.kind in ("policy", "role", "token"):
-        text = f"{form.get('Description', '')} [holdfast {owner} {digest(form)}]".lstrip()
-        return {**form, "Description": text}
+        text = f"{spec.get('Description', '')} [holdfast {owner} {digest(spec)}]".lstrip()
+        return {**spec, "Description": text}
     if key.kind == "query":
-        return {**form, "Mark": f"{owner} {digest(form)}"}
-    return {**form, "Meta": {**form.get("Meta", {}), "holdfast": f"{owner} {digest(form)}"}}
+        return {**spec, "Mark": f"{owner} {digest(spec)}"}
+    return {**spec, "Meta": {**spec.get("Meta", {}), "holdfast": f"{owner} {digest(spec)}"}}
 
 
-def plain(key: Key, form: Form) -> tuple[Form, str]:
-    """The form without a mark, and who has marked it; nobody when it has none."""
-    rest = dict(form)
+def plain(key: Key, spec: Form) -> tuple[Form, str]:
+    """Return the spec without its marker, and the marker's owner (empty if there is no marker)."""
+    unmarked = dict(spec)
     if key.kind in ("policy", "role", "token"):
-        found = _MARK.search(rest.get("Description", ""))
-        if found:
-            rest["Description"] = rest["Description"][: found.start()]
-        return full(rest), found[1] if found else ""
+        match = _MARK.search(unmarked.get("Description", ""))
+        if match:
+            unmarked["Description"] = unmarked["Description"][: match.start()]
+        return full(unmarked), match[1] if match else ""
     if key.kind == "query":
-        who = str(rest.pop("Mark", "")).partition(" ")[0]
-        return full(rest), who
-    rest["Meta"] = dict(rest.get("Meta", {}))
-    mark = str(rest["Meta"].pop("holdfast", ""))
-    return entries.normalized(rest), mark.partition(" ")[0]
+        marker_owner = str(unmarked.pop("Mark", "")).partition(" ")[0]
+        return full(unmarked), marker_owner
+    unmarked["Meta"] = dict(unmarked.get("Meta", {}))
+    mark = str(unmarked["Meta"].pop("holdfast", ""))
+    return entries.normalized(unmarked), mark.partition(" ")[0]
 
 
-def claimed(key: Key, form: Form, owner: str) -> bool:
-    """Whether the object bears this site's mark, be it changed since or not. A key that was changed bears none."""
-    return intact(key, form, owner) if key.kind == "kv" else plain(key, form)[1] == owner
+def claimed(key: Key, spec: Form, owner: str) -> bool:
+    """Return whether the object has this site's marker, even if it was modified. A modified key has no marker."""
+    return intact(key, spec, owner) if key.kind == "kv" else plain(key, spec)[1] == owner
 
 
-def intact(key: Key, form: Form, owner: str) -> bool:
-    """Whether the site has declared the object as it is, and nobody has changed it since."""
+def intact(key: Key, spec: Form, owner: str) -> bool:
+    """Return whether the site declared the object and it has not been modified since."""
     if key.kind == "kv":
-        return bool(form.get("Flags") == flags(owner, key.name, form["Value"]))
-    rest, who = plain(key, form)
-    return who == owner and marked(key, rest, owner) == form
+        return bool(spec.get("Flags") == flags(owner, key.name, spec["Value"]))
+    unmarked, marker_owner = plain(key, spec)
+    return marker_owner == owner and marked(key, unmarked, owner) == spec
 
 
 def full(value: Any) -> Any:
-    """A form without what is empty, at any depth: to a program in Go that is the same as what was never set."""
+    """Remove empty values at any depth. Go treats them the same as unset fields."""
     if isinstance(value, Mapping):
-        kept = {str(key): full(one) for key, one in value.items()}
-        return {key: one for key, one in kept.items() if one not in (None, "", 0, [], {})}
-    return [full(one) for one in value] if isinstance(value, (list, tuple)) else value
+        kept = {str(key): full(item) for key, item in value.items()}
+        return {key: item for key, item in kept.items() if item not in (None, "", 0, [], {})}
+    return [full(item) for item in value] if isinstance(value, (list, tuple)) else value
 
 
-def entry_key(form: Form) -> Key:
-    """What an entry is called; there is one of the kind `mesh`, without a name."""
-    return Key(form["Kind"], form.get("Name", form["Kind"]))
+def entry_key(spec: Form) -> Key:
+    """Return the key of a configuration entry. The `mesh` entry is a singleton without a name."""
+    return Key(spec["Kind"], spec.get("Name", spec["Kind"]))
 
 
 def words(value: Any, where: str) -> list[str]:
-    """A list of words, which a text may be as well."""
-    found = value.replace(",", " ").split() if isinstance(value, str) else value or []
-    if not isinstance(found, (list, tuple)) or not all(isinstance(one, str) and one for one in found):
-        raise Failed(f"{where}: has to be a list of names")
-    return sorted(set(found))
+    """Return a sorted list of names from a list, or from a string that separates them with commas or spaces."""
+    names = value.replace(",", " ").split() if isinstance(value, str) else value or []
+    if not isinstance(names, (list, tuple)) or not all(isinstance(item, str) and item for item in names):
+        raise Failed(f"{where}: must be a list of names")
+    return sorted(set(names))
 
 
 def text(value: Any, where: str) -> str:
-    """A value of a key: a text as it is, all else as JSON."""
+    """Serialize a KV value: a string stays as it is, and anything else becomes JSON."""
     if value is None:
-        raise Failed(f'{where}: has no value; write "" for an empty one')
-    made = value if isinstance(value, str) else json.dumps(value, ensure_ascii=False)
-    if len(encoded(made)) > LARGEST:
-        raise Failed(f"{where}: has {len(encoded(made))} bytes, and Consul takes {LARGEST}")
-    return made
+        raise Failed(f'{where}: has no value; use "" for an empty value')
+    serialized = value if isinstance(value, str) else json.dumps(value, ensure_ascii=False)
+    if len(encoded(serialized)) > LARGEST:
+        raise Failed(f"{where}: is {len(encoded(serialized))} bytes long, and Consul accepts at most {LARGEST}")
+    return serialized
 
 
 def encoded(value: str) -> bytes:
@@ -162,43 +164,43 @@ def printable(value: str) -> str:
     return encoded(value).decode(errors="replace")
 
 
-def _grants(given: Mapping[str, Any], where: str, known: Iterable[str]) -> dict[str, Any]:
-    """What a role or a token allows: policies, roles and services, as links."""
-    unknown = sorted(set(given) - set(known))
+def _grants(definition: Mapping[str, Any], where: str, allowed: Iterable[str]) -> dict[str, Any]:
+    """Return the policies, roles and service identities of a role or token, as API links."""
+    unknown = sorted(set(definition) - set(allowed))
     if unknown:
-        raise Failed(f"{where}.{unknown[0]}: is not known; there are {', '.join(sorted(known))}")
+        raise Failed(f"{where}.{unknown[0]}: unknown key; valid keys are {', '.join(sorted(allowed))}")
     kinds = {
         "policies": ("Policies", "Name"),
         "roles": ("Roles", "Name"),
         "services": ("ServiceIdentities", "ServiceName"),
     }
-    found = {
-        name: [{label: one} for one in words(given[key], f"{where}.{key}")]
+    links = {
+        name: [{label: item} for item in words(definition[key], f"{where}.{key}")]
         for key, (name, label) in kinds.items()
-        if given.get(key)
+        if definition.get(key)
     }
-    return {key: value for key, value in found.items() if value}
+    return {key: value for key, value in links.items() if value}
 
 
 def _mapping(value: Any, where: str) -> Mapping[str, Any]:
     if not isinstance(value, Mapping):
-        raise Failed(f"{where}: has to be a mapping")
+        raise Failed(f"{where}: must be a mapping")
     return value
 
 
-def _policies(given: Mapping[str, Any]) -> Iterator[tuple[Key, Form]]:
-    for name, one in given.items():
+def _policies(definition: Mapping[str, Any]) -> Iterator[tuple[Key, Form]]:
+    for name, item in definition.items():
         where = f"policies.{name}"
-        policy = _mapping(one, where)
+        policy = _mapping(item, where)
         unknown = sorted(set(policy) - {"rules", "description"})
         if unknown or not isinstance(policy.get("rules"), str):
-            raise Failed(f"{where}.{(unknown or ['rules'])[0]}: a policy has rules, a text in HCL, and a description")
+            raise Failed(f"{where}.{(unknown or ['rules'])[0]}: a policy takes rules (an HCL string) and a description")
         yield Key("policy", name), {"Rules": policy["rules"], "Description": policy.get("description") or ""}
 
 
-def _roles(given: Mapping[str, Any]) -> Iterator[tuple[Key, Form]]:
-    for name, one in given.items():
-        role = dict(_mapping(one, f"roles.{name}"))
+def _roles(definition: Mapping[str, Any]) -> Iterator[tuple[Key, Form]]:
+    for name, item in definition.items():
+        role = dict(_mapping(item, f"roles.{name}"))
         description = role.pop("description", None) or ""
         yield (
             Key("role", name),
@@ -206,61 +208,61 @@ def _roles(given: Mapping[str, Any]) -> Iterator[tuple[Key, Form]]:
         )
 
 
-def _entries(given: Iterable[Any], intentions: Mapping[str, Any]) -> Iterator[tuple[Key, Form]]:
-    for number, one in enumerate(given):
+def _entries(definition: Iterable[Any], intentions: Mapping[str, Any]) -> Iterator[tuple[Key, Form]]:
+    for number, item in enumerate(definition):
         where = f"config_entries[{number}]"
-        form = entries.body(_mapping(one, where), where)
-        yield entry_key(form), form
+        spec = entries.body(_mapping(item, where), where)
+        yield entry_key(spec), spec
     for name, sources in intentions.items():
         where = f"intentions.{name}"
-        wrong = {
+        invalid = {
             source: action for source, action in _mapping(sources, where).items() if action not in ("allow", "deny")
         }
-        if wrong or not sources:
-            raise Failed(f"{where}.{next(iter(wrong), '')}: name who may connect, each with allow or deny")
+        if invalid or not sources:
+            raise Failed(f"{where}.{next(iter(invalid), '')}: list the source services, each with allow or deny")
         listed = [{"Name": source, "Action": action} for source, action in sources.items()]
         yield Key("service-intentions", name), {"Kind": "service-intentions", "Name": name, "Sources": listed}
 
 
-def _queries(given: Mapping[str, Any]) -> Iterator[tuple[Key, Form]]:
-    for name, one in given.items():
-        query = _mapping(one, f"queries.{name}")
+def _queries(definition: Mapping[str, Any]) -> Iterator[tuple[Key, Form]]:
+    for name, item in definition.items():
+        query = _mapping(item, f"queries.{name}")
         if not isinstance(query.get("Service"), Mapping) or not query["Service"].get("Service"):
-            raise Failed(f"queries.{name}: needs Service, as Consul's interface takes it: {{Service: shop}}")
+            raise Failed(f"queries.{name}: needs Service, in Consul's API format: {{Service: shop}}")
         unknown = sorted(set(full(query)) - {"Name", "Service", "DNS", "Template"})
         if unknown:
-            raise Failed(f"queries.{name}.{unknown[0]}: cannot be declared; a query has Service, DNS and Template")
+            raise Failed(f"queries.{name}.{unknown[0]}: cannot be declared; a query takes Service, DNS and Template")
         yield Key("query", name), {**query, "Name": name}
 
 
-def _kv(given: Mapping[str, Any], exports: Iterable[Mapping[str, Any]], owner: str) -> dict[Key, Form]:
-    """Return the keys with their marks. One that has flags of its own keeps them, and so has no mark."""
-    listed = [(f"kv.{name}", name, value, 0) for name, value in given.items()]
+def _kv(definition: Mapping[str, Any], exports: Iterable[Mapping[str, Any]], owner: str) -> dict[Key, Form]:
+    """Return the KV specs with their markers. A key with its own flags keeps them, so it has no marker."""
+    listed = [(f"kv.{name}", name, value, 0) for name, value in definition.items()]
     listed += [
         (f"{export['file']}: {pair.key}", *pair)
         for export in exports
         for pair in kv_export.pairs(export["file"], export["content"])
         if not pair.key.startswith(RESERVED)
     ]
-    forms: dict[Key, Form] = {}
+    specs: dict[Key, Form] = {}
     origins: dict[str, str] = {}
     for where, name, value, own_flags in listed:
         if not name or name.startswith(("/", RESERVED)):
             raise Failed(f"{where}: a key must not be empty or begin with / or {RESERVED}")
         if name in origins:
             raise Failed(f"{where}: is declared twice, also as {origins[name]}")
-        key, form = Key("kv", name), {"Value": text(value, where)}
+        key, spec = Key("kv", name), {"Value": text(value, where)}
         origins[name] = where
-        forms[key] = {**form, "Flags": own_flags} if own_flags else marked(key, form, owner)
-    return forms
+        specs[key] = {**spec, "Flags": own_flags} if own_flags else marked(key, spec, owner)
+    return specs
 
 
 def declared(given: Mapping[str, Any], owner: str) -> Wishes:
-    """Read what a module was told: policies, roles, tokens, config_entries, intentions, queries, kv, kv_exports.
+    """Parse the module options policies, roles, tokens, config_entries, intentions, queries, kv and kv_exports.
 
-    Raises Failed that names key, what is wrong and what would be right. Values of tokens are in no message.
+    Raises Failed with the key, the problem and the expected value. Messages never contain token secrets.
     """
-    forms = _kv(given["kv"], given.get("kv_exports", ()), owner)
+    specs = _kv(given["kv"], given.get("kv_exports", ()), owner)
     bodies: dict[Key, Form] = {}
     parts = (
         *_policies(given["policies"]),
@@ -268,29 +270,31 @@ def declared(given: Mapping[str, Any], owner: str) -> Wishes:
         *_entries(given["config_entries"], given["intentions"]),
         *_queries(given["queries"]),
     )
-    for key, form in parts:
-        if key in forms:
+    for key, spec in parts:
+        if key in specs:
             raise Failed(f"{key}: is declared twice")
         if key.kind in ("policy", "role") and _NAME.fullmatch(key.name) is None:
-            raise Failed(f"{key}: a name has letters, digits, - and _, 128 at most")
+            raise Failed(f"{key}: a name may contain only letters, digits, - and _, and at most 128 characters")
         if key.kind in ("policy", "role", "query"):
-            forms[key] = marked(key, full(form), owner)
+            specs[key] = marked(key, full(spec), owner)
         else:
-            forms[key] = marked(key, entries.normalized(form), owner)
-            bodies[key] = {**form, "Meta": forms[key]["Meta"]}
+            specs[key] = marked(key, entries.normalized(spec), owner)
+            bodies[key] = {**spec, "Meta": specs[key]["Meta"]}
     secrets: dict[str, str] = {}
     former: set[str] = set()
     for token in given["acl_tokens"]:
         name = token["name"]
         grants = {key: token[key] for key in ("policies", "roles", "services")}
-        form = {"Description": name, **_grants(grants, f"tokens.{name}", grants)}
+        spec = {"Description": name, **_grants(grants, f"tokens.{name}", grants)}
         for number, secret in enumerate(token["secrets"]):
             key = Key("token", name if not number else f"{name} ({number + 1})")
-            twin = next((other for other, value in secrets.items() if value == secret.lower()), "")
-            if twin:
-                raise Failed(f"tokens.{name}.secret: token {twin} has the same value; give each token its own secret")
-            forms[key] = marked(key, form, owner)
+            duplicate = next((other for other, value in secrets.items() if value == secret.lower()), "")
+            if duplicate:
+                raise Failed(
+                    f"tokens.{name}.secret: token {duplicate} has the same value; give each token its own secret"
+                )
+            specs[key] = marked(key, spec, owner)
             secrets[key.name] = secret.lower()
         former |= {secret.lower() for secret in token["former"]}
     retired = frozenset(former) - set(secrets.values())
-    return Wishes(owner, forms, secrets, retired, str(given.get("author", "")), bodies)
+    return Wishes(owner, specs, secrets, retired, str(given.get("author", "")), bodies)

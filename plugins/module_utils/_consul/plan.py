@@ -1,10 +1,10 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What has to be done so that Consul holds what a site declares. Pure.
+"""Plan the changes that make Consul match a site's declared state. This module has no side effects.
 
-Gone is only what bears the site's own mark, unchanged, and is no longer declared. What somebody has changed since
-stays, and is named.
+An object is deleted only if it has the site's marker, is unmodified, and is no longer declared. An object that was
+modified outside Holdfast is kept and reported.
 """
 
 from __future__ import annotations
@@ -29,9 +29,9 @@ _ORDER = {kind: number for number, kind in enumerate(("policy", "role", "token",
 
 @dataclass(frozen=True)
 class Held:
-    """An object that Consul holds. handle: its id, or the index of its last change, by which it is changed.
+    """An object that exists in Consul.
 
-    former: a token whose value is one that the site's secret had.
+    handle: the ID or ModifyIndex that an update refers to. former: whether it is a token with a retired secret.
     """
 
     form: Form
@@ -41,7 +41,7 @@ class Held:
 
 @dataclass(frozen=True)
 class Step:
-    """One change: form is what the object is to be, None when it goes; held what it is, None when it is new."""
+    """One change. form: the desired spec, or None to delete. held: the live object, or None if it is new."""
 
     key: Key
     form: Form | None
@@ -49,45 +49,45 @@ class Step:
 
     @property
     def words(self) -> str:
-        """Tell it to a person, without any value."""
+        """A description of the change, without values."""
         return f"{'remove' if self.form is None else 'change' if self.held else 'add'} {self.key}"
 
 
 @dataclass(frozen=True)
 class Plan:
-    """steps in their order. kept: what the site declared before, and somebody has changed since."""
+    """The steps, in order. kept: objects that are no longer declared but were modified outside Holdfast."""
 
     steps: Sequence[Step] = ()
     kept: Sequence[Key] = field(default_factory=list)
 
 
 def rank(key: Key) -> tuple[int, str]:
-    """Where an object stands among those that build on each other."""
+    """Return the sort key for dependency order."""
     return _ORDER.get(key.kind, len(ENTRIES) + 2), key.name
 
 
 def plan(wishes: Wishes, live: Mapping[Key, Held]) -> Plan:
-    """Compare. What others stand on comes first, and goes last."""
+    """Compare the desired and the live state. Dependencies are created first and deleted last."""
     steps = [
-        Step(key, form, live.get(key))
-        for key, form in sorted(wishes.forms.items(), key=lambda pair: rank(pair[0]))
-        if key not in live or live[key].form != form
+        Step(key, spec, live.get(key))
+        for key, spec in sorted(wishes.forms.items(), key=lambda pair: rank(pair[0]))
+        if key not in live or live[key].form != spec
     ]
     kept = []
     for key in sorted(live.keys() - wishes.forms.keys(), key=rank, reverse=True):
-        held = live[key]
-        if held.former or intact(key, held.form, wishes.owner):
-            steps.append(Step(key, None, held))
-        elif claimed(key, held.form, wishes.owner):
+        existing = live[key]
+        if existing.former or intact(key, existing.form, wishes.owner):
+            steps.append(Step(key, None, existing))
+        elif claimed(key, existing.form, wishes.owner):
             kept.append(key)
     return Plan(steps, sorted(kept))
 
 
 def shown(steps: Sequence[Step]) -> dict[str, str]:
-    """The difference for people: before and after, without marks. Tokens have no value here."""
+    """Return the diff (before and after), without markers or token secrets."""
 
     def lines(forms: Mapping[Key, Form | None]) -> str:
-        return "".join(f"{key}: {_spelled(key, form)}\n" for key, form in forms.items() if form is not None)
+        return "".join(f"{key}: {_spelled(key, spec)}\n" for key, spec in forms.items() if spec is not None)
 
     return {
         "before": lines({step.key: step.held.form if step.held else None for step in steps}),
@@ -95,8 +95,8 @@ def shown(steps: Sequence[Step]) -> dict[str, str]:
     }
 
 
-def _spelled(key: Key, form: Form) -> str:
+def _spelled(key: Key, spec: Form) -> str:
     if key.kind == "kv":
-        return printable(form["Value"])
-    rest = {name: value for name, value in plain(key, form)[0].items() if name not in ("Kind", "Name")}
-    return json.dumps(rest, sort_keys=True, ensure_ascii=False)
+        return printable(spec["Value"])
+    fields = {name: value for name, value in plain(key, spec)[0].items() if name not in ("Kind", "Name")}
+    return json.dumps(fields, sort_keys=True, ensure_ascii=False)

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Which version of Consul a new member gets, and which upgrades are supported.
+"""Choose the Consul version for a new member, and check whether an upgrade is supported.
 
 The rules are those of https://developer.hashicorp.com/consul/docs/upgrade/instructions: servers before agents, and at
 most two release series in one step.
@@ -17,7 +17,7 @@ from ansible_collections.holdfast.platform.plugins.module_utils._consul.cluster 
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
 from ansible_collections.holdfast.platform.plugins.module_utils._host.version import parse
 
-#: Release series that one upgrade may advance.
+#: The maximum number of release series that one upgrade may advance.
 STEP = 2
 #: Consul 2.0 follows 1.22.
 LAST_OF_1 = 22
@@ -34,7 +34,7 @@ class Member(NamedTuple):
 
 
 def running(urls: Mapping[str, str], ca: str) -> list[Member]:
-    """Return the running members as the first server that answers sees them. Empty if none answers.
+    """Return the running members according to the first server that responds; empty if none responds.
 
     This needs neither a token nor a leader. A server that is not part of a cluster yet refuses the request.
     """
@@ -46,9 +46,9 @@ def running(urls: Mapping[str, str], ca: str) -> list[Member]:
             continue
         if listed:
             return [
-                Member(one["Name"], one["Tags"]["build"].partition(":")[0], one["Tags"]["role"] == "consul")
-                for one in listed
-                if one["Status"] == ALIVE
+                Member(entry["Name"], entry["Tags"]["build"].partition(":")[0], entry["Tags"]["role"] == "consul")
+                for entry in listed
+                if entry["Status"] == ALIVE
             ]
     return []
 
@@ -72,21 +72,21 @@ def server_refusals(target: str, members: Sequence[Member]) -> list[str]:
     newest = max(servers, key=lambda member: parse(member.version))
     if parse(newest.version) > parse(target):
         return [
-            f"{newest.name} runs Consul {newest.version} and the lock file names {target}: Consul does not support "
-            f"downgrades. Name {newest.version} or a newer version in the lock file"
+            f"{newest.name} runs Consul {newest.version} and the lock file pins {target}: Consul does not support "
+            f"downgrades. Pin {newest.version} or a newer version in the lock file"
         ]
     oldest = min(servers, key=lambda member: parse(member.version))
     limit = _series(oldest.version) + STEP
     if _series(target) > limit:
         return [
-            f"{oldest.name} runs Consul {oldest.version} and the lock file names {target}: an upgrade may advance "
+            f"{oldest.name} runs Consul {oldest.version} and the lock file pins {target}: an upgrade may advance "
             f"{STEP} release series at most. Upgrade servers and agents to {_name(limit)} first"
         ]
     behind = sorted(member.name for member in members if _series(target) - _series(member.version) > STEP)
     if behind:
         return [
             f"the agents on {', '.join(behind)} would be more than {STEP} release series behind Consul {target}. "
-            f"Name {oldest.version} in the lock file and upgrade consul_agent first"
+            f"Pin {oldest.version} in the lock file and upgrade consul_agent first"
         ]
     return []
 
@@ -96,7 +96,7 @@ def agent_refusals(target: str, members: Sequence[Member]) -> list[str]:
     servers = [member for member in members if member.server]
     if not servers:
         return ["no Consul server reports its version"]
-    older = sorted(f"{one.name} runs {one.version}" for one in servers if parse(one.version) < parse(target))
+    older = sorted(f"{entry.name} runs {entry.version}" for entry in servers if parse(entry.version) < parse(target))
     if older:
         return [f"an agent must not be newer than the servers: {', '.join(older)}. Upgrade consul to {target} first"]
     return []

@@ -18,7 +18,7 @@ UPSTREAMS = Path("/run/systemd/resolve/resolv.conf")
 
 
 def is_resolved(file: Path = FILE) -> bool:
-    """Return whether the file is a link to one of systemd-resolved's."""
+    """Return whether the file is a symlink to a systemd-resolved file."""
     return file.is_symlink() and file.resolve().parent.parts[-2:] in (("systemd", "resolve"), ("lib", "systemd"))
 
 
@@ -37,7 +37,7 @@ def is_first(address: str, file: Path) -> bool:
 
 
 def put_first(address: str, file: Path = FILE, *, check: bool = False) -> bool:
-    """Make the address the first name server, and return whether the file changed. A link is left to its owner."""
+    """Make the address the first name server, and return whether the file changed. A symlink is left alone."""
     if file.is_symlink() or is_first(address, file):
         return False
     if not check:
@@ -50,32 +50,32 @@ def put_first(address: str, file: Path = FILE, *, check: bool = False) -> bool:
 
 
 def obstacles(address: str, file: Path = FILE) -> list[str]:
-    """Return the problems of the file that only the host's administrator can correct."""
-    found = []
+    """Return the problems in the file that only the host's administrator can fix."""
+    messages = []
     if any(words[:1] == ["options"] and "rotate" in words for words in map(str.split, lines(file))):
-        found.append(
-            f"{file} has `options rotate`, so some lookups of names below consul go to other name servers and fail. "
+        messages.append(
+            f"{file} has `options rotate`, so some lookups of .consul names go to other name servers and fail. "
             "Remove the option"
         )
     if file.is_symlink() and not is_resolved(file) and not is_first(address, file):
-        found.append(
-            f"{file} is a link to {file.resolve()}, where {address} is not the first name server. Configure this "
+        messages.append(
+            f"{file} is a symlink to {file.resolve()}, where {address} is not the first name server. Configure this "
             "address in the software that writes the file"
         )
-    return found
+    return messages
 
 
 def problems(address: str, file: Path = FILE, upstreams: Path = UPSTREAMS) -> list[str]:
-    """Return everything that keeps lookups from reaching the address."""
-    found = obstacles(address, file)
+    """Return all problems that keep lookups from reaching the address."""
+    messages = obstacles(address, file)
     if is_resolved(file) and not is_first(address, upstreams):
-        found.append(
-            f"{address} is not the first global name server of systemd-resolved. Run the site with the tag "
-            "consul_names, and move servers that `DNS=` in resolved.conf names to a network interface"
+        messages.append(
+            f"{address} is not the first global name server of systemd-resolved. Deploy with the tag "
+            "consul_names, and move the servers in `DNS=` in resolved.conf to a network interface"
         )
     if not file.is_symlink() and not is_first(address, file):
-        found.append(f"{file} does not begin with `nameserver {address}`. Run the site with the tag consul_names")
-    return found
+        messages.append(f"{file} does not begin with `nameserver {address}`. Deploy with the tag consul_names")
+    return messages
 
 
 if __name__ == "__main__":

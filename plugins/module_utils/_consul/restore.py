@@ -1,10 +1,10 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""How a Consul cluster gets the state of a copy: all of it at once, on servers that run.
+"""Restore a Consul snapshot atomically, on running servers.
 
-The copy has the tokens and the sessions of its time. One of those tokens, which lies beside it, lets today's in.
-Sessions go, with the locks that they hold, for nobody knows them any more.
+A snapshot contains the tokens and sessions from when it was taken. One of those tokens is stored next to it and is used
+to recreate the current management token. Restored sessions have no owners, so they are destroyed, releasing any locks.
 """
 
 from __future__ import annotations
@@ -26,80 +26,81 @@ from ansible_collections.holdfast.platform.plugins.module_utils._consul.founding
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
 from ansible_collections.holdfast.platform.plugins.module_utils._host.wait import REAL, Clock, until
 
-#: A key that is written just before a restore. The restore has happened when its value is gone.
+#: A key that is written just before a restore. Once its value is gone, the snapshot has been restored.
 MARKER = "holdfast/restore"
 
 
 def access(file: Path) -> str:
-    """The token that came with the copy. Raises Failed."""
+    """Return the token that is stored with the backup. Raises Failed."""
     try:
         return str(json.loads(file.read_text(encoding="utf-8"))["token"])
     except (OSError, ValueError, KeyError) as error:
-        raise Failed(f"{file} does not say how one gets into the restored cluster: {error}") from error
+        raise Failed(f"cannot read the token for the restored cluster from {file}: {error}") from error
 
 
 def keep(client: Client, file: Path, clock: Clock = REAL) -> None:
-    """Write what the cluster holds now into a file of root's alone."""
-    found = b""
+    """Save a snapshot of the current state to a file that only root can read."""
+    content = b""
 
-    def look() -> str:
-        nonlocal found
+    def poll() -> str:
+        nonlocal content
         try:
-            found = client.get(path("snapshot"))
-        except Unreachable as error:  # not between a change of the servers and the next write (hashicorp/raft)
+            content = client.get(path("snapshot"))
+        except Unreachable as error:  # no snapshots between a membership change and the next write (hashicorp/raft)
             return str(error)
         return ""
 
-    if reason := until(look, 60, 1, clock):
-        raise Failed(f"what the cluster holds now can't be kept: {reason}")
+    if reason := until(poll, 60, 1, clock):
+        raise Failed(f"cannot save a snapshot of the current cluster state: {reason}")
     file.parent.mkdir(mode=0o700, parents=True, exist_ok=True)
     file.touch(mode=0o600)
-    file.write_bytes(found)
+    file.write_bytes(content)
 
 
 def restore(client: Client, snapshot: Path, today: str, then: str, seconds: float, *, clock: Clock = REAL) -> None:
-    """Restore the snapshot, and confirm that the cluster has it and accepts today's management token.
+    """Restore the snapshot, and confirm that the cluster has loaded it and accepts the current management token.
 
-    then: the token that came with the snapshot. The request is sent once, also if its answer is lost. Raises Failed.
+    today: the current management token. then: the token stored with the backup. The request is sent only once, even if
+    its response is lost. Raises Failed.
     """
-    marker, unsure = str(uuid.uuid4()), ""
+    marker, lost_response = str(uuid.uuid4()), ""
     client.write("PUT", path("kv", MARKER), json.dumps(marker).encode())
     try:
         client.write("PUT", path("snapshot"), snapshot.read_bytes())
     except Unsure as error:
-        unsure = f": {error}"
+        lost_response = f": {error}"
 
-    def look() -> str:
+    def poll() -> str:
         admit(client, today, then, seconds, clock)
         try:
-            return "it has its previous state" if client.get(path("kv", MARKER), raw="") == marker else ""
-        except (Refused, Unreachable) as error:  # it is loading the snapshot
+            return "the cluster still has its old state" if client.get(path("kv", MARKER), raw="") == marker else ""
+        except (Refused, Unreachable) as error:  # Consul is loading the snapshot
             return str(error)
 
-    if reason := until(look, seconds, 0.5, clock):
-        raise Failed(f"Consul did not restore the snapshot, {reason}{unsure}")
+    if reason := until(poll, seconds, 0.5, clock):
+        raise Failed(f"Consul did not restore the snapshot: {reason}{lost_response}")
 
 
-def admit(client: Client, today: str, then: str, seconds: float, clock: Clock = REAL) -> None:
-    """Make the cluster accept today's management token, with the snapshot's token if necessary. Raises Failed."""
+def admit(client: Client, today: str, backup_token: str, seconds: float, clock: Clock = REAL) -> None:
+    """Make the cluster accept the current management token, using the backup's token if necessary. Raises Failed."""
 
     def attempt() -> str:
         try:
-            if not cluster.admitted(client, [today, then]):
-                return "it accepts neither that nor the token of the backup"
+            if not cluster.admitted(client, [today, backup_token]):
+                return "it also rejects the backup's token"
             if client.token != today:
                 body = {"SecretID": today, "Description": "holdfast-management", "Policies": [{"ID": MANAGEMENT}]}
                 client.write("PUT", path("acl/token"), body)
-            return "" if cluster.admitted(client, [today]) else "it is refused"
-        except (Refused, Unreachable, Unsure) as error:  # it is loading the snapshot
+            return "" if cluster.admitted(client, [today]) else "the token is rejected"
+        except (Refused, Unreachable, Unsure) as error:  # Consul is loading the snapshot
             return str(error)
 
     if reason := until(attempt, seconds, 0.5, clock):
-        raise Failed(f"the cluster does not accept today's management token: {reason}")
+        raise Failed(f"the cluster does not accept the current management token: {reason}")
 
 
 def count(client: Client) -> dict[str, int]:
-    """Count the keys and services that the cluster has."""
+    """Count the keys and services in the cluster."""
     keys = client.get(path("kv/"), absent=(), keys="")
     return {"keys": len(keys), "services": len(client.get(path("catalog/services")))}
 
@@ -113,21 +114,21 @@ def end_sessions(client: Client) -> int:
 
 
 def renew(client: Client, seconds: float = 60, clock: Clock = REAL) -> None:
-    """Take hosts out of the catalogue that have lost their data since the copy was made.
+    """Deregister the nodes that have lost their data since the backup was taken.
 
-    They have another id now, and Consul lets nobody register beside an old entry of the same name that it holds for
-    healthy. Each comes back within a minute, with what it offers.
+    Such a node has a new ID, and Consul rejects its registration while an old entry with the same name appears healthy.
+    Each node registers again within a minute, with its services.
     """
 
     def attempt() -> str:
         try:
-            now = {member["Name"]: member["Tags"]["id"] for member in client.get(path("agent/members"))}
+            node_ids = {member["Name"]: member["Tags"]["id"] for member in client.get(path("agent/members"))}
             for node in client.get(path("catalog/nodes")):
-                if now.get(node["Node"], node["ID"]) != node["ID"]:
+                if node_ids.get(node["Node"], node["ID"]) != node["ID"]:
                     client.write("PUT", path("catalog/deregister"), {"Node": node["Node"]})
-        except (Refused, Unreachable, Unsure) as error:  # another server has to lead first
+        except (Refused, Unreachable, Unsure) as error:  # a leader election is in progress
             return str(error)
         return ""
 
     if reason := until(attempt, seconds, 1, clock):
-        raise Failed(f"old entries of hosts are left in the restored catalogue: {reason}")
+        raise Failed(f"stale nodes remain in the restored catalog: {reason}")

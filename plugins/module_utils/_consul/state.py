@@ -1,10 +1,10 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Bringing Consul to what a site declares: read in few requests, plan, carry out, and read again.
+"""Reconcile Consul with a site's declared state: read it in a few requests, plan, apply, and read it again.
 
-Keys are written in transactions that fail when somebody else was faster; then it is read and planned anew, as after an
-answer that was lost. Each transaction also writes down who has made it.
+Keys are written in check-and-set transactions. After a conflicting write or a lost response, the state is read and
+planned again. Each transaction also records its author in the change history.
 """
 
 from __future__ import annotations
@@ -36,152 +36,152 @@ from ansible_collections.holdfast.platform.plugins.module_utils._consul.model im
 from ansible_collections.holdfast.platform.plugins.module_utils._consul.plan import Held, Plan, Step, plan
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
 
-#: What one transaction takes: operations (agent/txn_endpoint.go), one of them for the history, and bytes.
+#: Transaction limits: operations (agent/txn_endpoint.go), leaving one for the history entry, and bytes.
 OPERATIONS, BYTES = 127, 400 * 1024
-#: How many changes of keys are remembered, and how many characters of each value.
+#: The number of history entries to keep, and the number of characters of each value to record.
 CHANGES, SHOWN = 1000, 100
-#: How often it is read and planned, when others write at the same time or an answer was lost.
+#: The maximum number of read-and-plan rounds after concurrent writes or lost responses.
 ROUNDS = 8
-#: Consul's refusals of a configuration entry that conflicts with another one.
+#: Consul's errors for a configuration entry that conflicts with another one.
 _CONFLICT = re.compile(r"uses a protocol|inconsistent protocols|has protocol|does not have a subset")
 _LINKS = {"Policies": "Name", "Roles": "Name", "ServiceIdentities": "ServiceName", "NodeIdentities": "NodeName"}
 
 
 def record(owner: str) -> Key:
-    """The key that remembers in which directories the site has declared keys."""
+    """Return the key that lists the top-level prefixes under which the site has declared keys."""
     return Key("kv", f"holdfast/{owner}/directories")
 
 
 def marks(owner: str) -> Key:
-    """The key that holds the marks of the site's prepared queries, by name."""
+    """Return the key that stores the markers of the site's prepared queries, by name."""
     return Key("kv", f"holdfast/{owner}/queries")
 
 
 def past(owner: str) -> str:
-    """The directory that remembers who has changed which keys."""
+    """Return the prefix of the KV change history."""
     return f"holdfast/{owner}/changes/"
 
 
-def remembering(wishes: Wishes) -> Wishes:
-    """The wishes, with the records of their directories and of their queries."""
+def remembering(desired: Wishes) -> Wishes:
+    """Return the desired state with the bookkeeping keys for its prefixes and queries added."""
     records = {
-        record(wishes.owner): sorted({key.name.partition("/")[0] for key in wishes.forms if key.kind == "kv"}),
-        marks(wishes.owner): {key.name: form["Mark"] for key, form in wishes.forms.items() if key.kind == "query"},
+        record(desired.owner): sorted({key.name.partition("/")[0] for key in desired.forms if key.kind == "kv"}),
+        marks(desired.owner): {key.name: spec["Mark"] for key, spec in desired.forms.items() if key.kind == "query"},
     }
-    forms = {key: marked(key, {"Value": json.dumps(held)}, wishes.owner) for key, held in records.items() if held}
-    return replace(wishes, forms={**wishes.forms, **forms})
+    specs = {key: marked(key, {"Value": json.dumps(value)}, desired.owner) for key, value in records.items() if value}
+    return replace(desired, forms={**desired.forms, **specs})
 
 
 # Reading
 
 
-def read(client: Client, wishes: Wishes) -> dict[Key, Held]:
-    """What Consul holds of what the site declares, or may have declared. Raises Failed."""
-    found = dict(_policies(client, wishes))
+def read(client: Client, desired: Wishes) -> dict[Key, Held]:
+    """Read the live objects that the site declares or may have declared earlier. Raises Failed."""
+    live = dict(_policies(client, desired))
     for role in client.get(path("acl/roles")) or ():
-        found[Key("role", role["Name"])] = Held(granted(role), role["ID"])
-    found.update(_tokens(client, wishes))
-    for kind in dict.fromkeys((*ENTRIES, *(key.kind for key in wishes.forms if "-" in key.kind))):
-        for one in client.get(path("config", kind), absent=()) or ():
-            found[entry_key(one)] = Held(entries.normalized(one), str(one["ModifyIndex"]))
-    found.update(_keys(client, wishes))
-    known = marked_queries(found, wishes.owner)
-    if known or any(key.kind == "query" for key in wishes.forms):
-        found.update(_queries(client, known))
-    return found
+        live[Key("role", role["Name"])] = Held(granted(role), role["ID"])
+    live.update(_tokens(client, desired))
+    for kind in dict.fromkeys((*ENTRIES, *(key.kind for key in desired.forms if "-" in key.kind))):
+        for item in client.get(path("config", kind), absent=()) or ():
+            live[entry_key(item)] = Held(entries.normalized(item), str(item["ModifyIndex"]))
+    live.update(_keys(client, desired))
+    markers = marked_queries(live, desired.owner)
+    if markers or any(key.kind == "query" for key in desired.forms):
+        live.update(_queries(client, markers))
+    return live
 
 
-def hashed(name: str, form: Form) -> str:
-    """The hash that Consul has of a policy with this form (agent/structs/acl.go, SetHash)."""
-    text = "".join([name, form.get("Description", ""), form.get("Rules", ""), *form.get("Datacenters", ())])
+def hashed(name: str, spec: Form) -> str:
+    """Return the hash that Consul computes for a policy with this spec (agent/structs/acl.go, SetHash)."""
+    text = "".join([name, spec.get("Description", ""), spec.get("Rules", ""), *spec.get("Datacenters", ())])
     return base64.b64encode(hashlib.blake2b(text.encode(), digest_size=32).digest()).decode()
 
 
-def _policies(client: Client, wishes: Wishes) -> Iterator[tuple[Key, Held]]:
-    """Policies; the list has no rules, but a hash of them. Those that are neither declared nor marked are not read."""
-    for one in client.get(path("acl/policies")) or ():
-        key = Key("policy", one["Name"])
-        form = wishes.forms.get(key)
-        if form is None and plain(key, {"Description": one["Description"]})[1] != wishes.owner:
+def _policies(client: Client, desired: Wishes) -> Iterator[tuple[Key, Held]]:
+    """Yield the policies that are declared or marked. Consul's listing has only a hash, not the rules."""
+    for item in client.get(path("acl/policies")) or ():
+        key = Key("policy", item["Name"])
+        spec = desired.forms.get(key)
+        if spec is None and plain(key, {"Description": item["Description"]})[1] != desired.owner:
             continue
-        if form is None or one.get("Hash") != hashed(key.name, form):
-            whole = client.get(path("acl/policy", one["ID"]))
-            form = full({name: whole.get(name) for name in ("Description", "Rules", "Datacenters")})
-        yield key, Held(form, one["ID"])
+        if spec is None or item.get("Hash") != hashed(key.name, spec):
+            policy = client.get(path("acl/policy", item["ID"]))
+            spec = full({name: policy.get(name) for name in ("Description", "Rules", "Datacenters")})
+        yield key, Held(spec, item["ID"])
 
 
-def granted(said: Mapping[str, Any]) -> Form:
-    """A role or a token as it is compared: by the names of what it links to."""
+def granted(acl: Mapping[str, Any]) -> Form:
+    """Normalize a role or token for comparison, with links identified by name instead of ID."""
     links = {
         kind: sorted(
-            ({name: value for name, value in one.items() if name != "ID"} for one in said.get(kind) or ()),
-            key=lambda one, label=label: str(one.get(label)),  # type: ignore[misc]
+            ({name: value for name, value in item.items() if name != "ID"} for item in acl.get(kind) or ()),
+            key=lambda item, label=label: str(item.get(label)),  # type: ignore[misc]
         )
         for kind, label in _LINKS.items()
     }
-    return dict(full({"Description": said.get("Description"), **links}))
+    return dict(full({"Description": acl.get("Description"), **links}))
 
 
-def _tokens(client: Client, wishes: Wishes) -> Iterator[tuple[Key, Held]]:
-    names = {secret: name for name, secret in wishes.secrets.items()}
-    for one in client.get(path("acl/tokens")) or ():
-        secret = str(one.get("SecretID", "")).lower()
-        held = Held(granted(one), one["AccessorID"], former=secret in wishes.former)
-        yield Key("token", names.get(secret, one["AccessorID"])), held
+def _tokens(client: Client, desired: Wishes) -> Iterator[tuple[Key, Held]]:
+    names = {secret: name for name, secret in desired.secrets.items()}
+    for item in client.get(path("acl/tokens")) or ():
+        secret = str(item.get("SecretID", "")).lower()
+        existing = Held(granted(item), item["AccessorID"], former=secret in desired.former)
+        yield Key("token", names.get(secret, item["AccessorID"])), existing
 
 
-def _keys(client: Client, wishes: Wishes) -> Iterator[tuple[Key, Held]]:
-    """The keys in the directories that the site declares keys in, or did before; no others are read."""
-    own = record(wishes.owner)
-    records = (own, marks(wishes.owner))
-    remembered = [_key(one) for key in records for one in client.get(path("kv", key.name), absent=())]
-    yield from remembered
-    places = {key.name.partition("/")[0] for key in wishes.forms if key.kind == "kv"}
-    for key, held in remembered:
-        if key == own and intact(own, held.form, wishes.owner):
-            places.update(json.loads(held.form["Value"]))
-    for place in sorted(places):
-        yield from map(_key, client.get(path("kv", place), absent=()))  # a key outside any directory
-        if place != own.name.partition("/")[0]:
-            yield from map(_key, client.get(path("kv", f"{place}/"), absent=(), recurse=""))
+def _keys(client: Client, desired: Wishes) -> Iterator[tuple[Key, Held]]:
+    """Yield the keys under the prefixes that the site uses or used earlier. No other keys are read."""
+    prefix_list = record(desired.owner)
+    records = (prefix_list, marks(desired.owner))
+    stored = [_key(item) for key in records for item in client.get(path("kv", key.name), absent=())]
+    yield from stored
+    prefixes = {key.name.partition("/")[0] for key in desired.forms if key.kind == "kv"}
+    for key, existing in stored:
+        if key == prefix_list and intact(prefix_list, existing.form, desired.owner):
+            prefixes.update(json.loads(existing.form["Value"]))
+    for prefix in sorted(prefixes):
+        yield from map(_key, client.get(path("kv", prefix), absent=()))  # a top-level key
+        if prefix != prefix_list.name.partition("/")[0]:
+            yield from map(_key, client.get(path("kv", f"{prefix}/"), absent=(), recurse=""))
 
 
-def marked_queries(found: Mapping[Key, Held], owner: str) -> dict[str, str]:
-    """The marks of the site's prepared queries, by name; none when somebody has changed the key that holds them."""
-    held = found.get(marks(owner))
-    return dict(json.loads(held.form["Value"])) if held and intact(marks(owner), held.form, owner) else {}
+def marked_queries(live: Mapping[Key, Held], owner: str) -> dict[str, str]:
+    """Return the markers of the site's prepared queries, by name; empty if the key that stores them was modified."""
+    existing = live.get(marks(owner))
+    return dict(json.loads(existing.form["Value"])) if existing and intact(marks(owner), existing.form, owner) else {}
 
 
-def _queries(client: Client, known: Mapping[str, str]) -> Iterator[tuple[Key, Held]]:
-    """Prepared queries with their marks."""
-    for one in client.get(path("query")) or ():
-        form = {name: one.get(name) for name in ("Name", "Service", "DNS", "Template")}
-        yield Key("query", one["Name"]), Held(full({**form, "Mark": known.get(one["Name"])}), one["ID"])
+def _queries(client: Client, markers: Mapping[str, str]) -> Iterator[tuple[Key, Held]]:
+    """Yield the prepared queries with their markers."""
+    for item in client.get(path("query")) or ():
+        spec = {name: item.get(name) for name in ("Name", "Service", "DNS", "Template")}
+        yield Key("query", item["Name"]), Held(full({**spec, "Mark": markers.get(item["Name"])}), item["ID"])
 
 
-def _key(one: Mapping[str, Any]) -> tuple[Key, Held]:
-    value = base64.b64decode(one["Value"] or "").decode(errors="surrogateescape")
-    return Key("kv", one["Key"]), Held({"Value": value, "Flags": one["Flags"]}, str(one["ModifyIndex"]))
+def _key(item: Mapping[str, Any]) -> tuple[Key, Held]:
+    value = base64.b64decode(item["Value"] or "").decode(errors="surrogateescape")
+    return Key("kv", item["Key"]), Held({"Value": value, "Flags": item["Flags"]}, str(item["ModifyIndex"]))
 
 
 # Writing
 
 
 def operation(step: Step) -> dict[str, Any]:
-    """The change of a key as a part of a transaction."""
-    made: dict[str, Any] = {
+    """Return the transaction operation for a key change."""
+    kv_operation: dict[str, Any] = {
         "Verb": "delete-cas" if step.form is None else "cas",
         "Key": step.key.name,
         "Index": int(step.held.handle) if step.held else 0,
     }
     if step.form is not None:
-        made["Value"] = base64.b64encode(encoded(step.form["Value"])).decode()
-        made["Flags"] = step.form["Flags"]
-    return {"KV": made}
+        kv_operation["Value"] = base64.b64encode(encoded(step.form["Value"])).decode()
+        kv_operation["Flags"] = step.form["Flags"]
+    return {"KV": kv_operation}
 
 
 def batches(steps: Iterable[Step]) -> Iterator[list[Step]]:
-    """The changes of keys by transaction, each of which happens as a whole or not at all."""
+    """Split key changes into batches. Each batch is one atomic transaction."""
     batch: list[Step] = []
     size = 0
     for step in steps:
@@ -195,64 +195,64 @@ def batches(steps: Iterable[Step]) -> Iterator[list[Step]]:
         yield batch
 
 
-def remembered(steps: Iterable[Step], wishes: Wishes) -> list[dict[str, Any]]:
-    """The entry in the history that goes with a transaction; none when it changes nothing of the site's own."""
+def remembered(steps: Iterable[Step], desired: Wishes) -> list[dict[str, Any]]:
+    """Return the operation that writes a transaction's history entry; empty if only bookkeeping keys change."""
 
-    def value(one: Form | None) -> str | None:
-        return None if one is None else printable(one["Value"][:SHOWN])
+    def value(item: Form | None) -> str | None:
+        return None if item is None else printable(item["Value"][:SHOWN])
 
-    own = (record(wishes.owner), marks(wishes.owner))
+    bookkeeping = (record(desired.owner), marks(desired.owner))
     changes = {
         step.key.name: {"before": value(step.held.form if step.held else None), "after": value(step.form)}
         for step in steps
-        if step.key not in own
+        if step.key not in bookkeeping
     }
     if not changes:
         return []
     now = datetime.now(timezone.utc).isoformat(timespec="microseconds")
-    text = json.dumps({"time": now, "who": wishes.author, "changes": changes}, ensure_ascii=False)
+    text = json.dumps({"time": now, "who": desired.author, "changes": changes}, ensure_ascii=False)
     written = base64.b64encode(text.encode(errors="replace")).decode()
-    return [{"KV": {"Verb": "set", "Key": f"{past(wishes.owner)}{now}", "Value": written}}]
+    return [{"KV": {"Verb": "set", "Key": f"{past(desired.owner)}{now}", "Value": written}}]
 
 
 def forget(client: Client, owner: str) -> None:
-    """Keep the newest entries of the history."""
+    """Delete all but the latest history entries."""
     for name in (client.get(path("kv", past(owner)), absent=(), keys="") or ())[:-CHANGES]:
         client.write("DELETE", path("kv", name))
 
 
-def _write_acl(client: Client, step: Step, wishes: Wishes) -> None:
-    place = f"acl/{step.key.kind}"
-    where = path(place, step.held.handle) if step.held else path(place)
+def _write_acl(client: Client, step: Step, desired: Wishes) -> None:
+    collection = f"acl/{step.key.kind}"
+    endpoint = path(collection, step.held.handle) if step.held else path(collection)
     if step.form is None:
-        client.write("DELETE", where)
+        client.write("DELETE", endpoint)
         return
     body = dict(step.form)
     if step.key.kind != "token":
         body["Name"] = step.key.name
     elif not step.held:
-        body["SecretID"] = wishes.secrets[step.key.name]
-    client.write("PUT", where, body)
+        body["SecretID"] = desired.secrets[step.key.name]
+    client.write("PUT", endpoint, body)
 
 
 def _write_query(client: Client, step: Step) -> None:
-    where = path("query", step.held.handle) if step.held else path("query")
+    endpoint = path("query", step.held.handle) if step.held else path("query")
     body = {name: value for name, value in step.form.items() if name != "Mark"} if step.form else None
-    client.write("DELETE" if body is None else "PUT" if step.held else "POST", where, body)
+    client.write("DELETE" if body is None else "PUT" if step.held else "POST", endpoint, body)
 
 
-def _write_entry(client: Client, step: Step, wishes: Wishes) -> None:
+def _write_entry(client: Client, step: Step, desired: Wishes) -> None:
     index = step.held.handle if step.held else "0"
     if step.form is None:
-        done = client.write("DELETE", path("config", *step.key), cas=index)
+        succeeded = client.write("DELETE", path("config", *step.key), cas=index)
     else:
-        done = client.write("PUT", path("config"), wishes.bodies[step.key], cas=index)
-    if done is False:
-        raise Unsure("somebody else has changed it meanwhile")
+        succeeded = client.write("PUT", path("config"), desired.bodies[step.key], cas=index)
+    if succeeded is False:
+        raise Unsure("the entry was modified concurrently")
 
 
-def carry_out(client: Client, steps: Sequence[Step], wishes: Wishes) -> None:
-    """Make the changes. Raises Unsure when it has to be read and planned anew, Failed when Consul refuses one.
+def carry_out(client: Client, steps: Sequence[Step], desired: Wishes) -> None:
+    """Apply the steps. Raises UnknownOutcome if the state must be planned again, or Failed if Consul rejects a step.
 
     Consul validates each configuration entry against the others. One that conflicts waits for the next round, since a
     later step may change or remove the other entry.
@@ -261,11 +261,11 @@ def carry_out(client: Client, steps: Sequence[Step], wishes: Wishes) -> None:
     for step in steps:
         try:
             if step.key.kind in ("policy", "role", "token"):
-                _write_acl(client, step, wishes)
+                _write_acl(client, step, desired)
             elif step.key.kind == "query":
                 _write_query(client, step)
             elif step.key.kind != "kv":
-                _write_entry(client, step, wishes)
+                _write_entry(client, step, desired)
         except Refused as refusal:
             raise Failed(f"{step.words}: {refusal}") from refusal
         except Unsure as error:
@@ -274,44 +274,44 @@ def carry_out(client: Client, steps: Sequence[Step], wishes: Wishes) -> None:
             conflicts.append(f"{step.words}: {error.__cause__}")
     if conflicts:
         raise Unsure("; ".join(conflicts))
-    # The record of directories names each as long as it has keys of the site: new ones before, old ones after.
-    own = record(wishes.owner)
+    # The prefix list must cover every prefix with keys of the site: add new prefixes first, and drop old ones last.
+    prefix_list = record(desired.owner)
     keys = [step for step in steps if step.key.kind == "kv"]
-    for batch in batches(sorted(keys, key=lambda step: (step.form is not None, step.key != own))):
+    for batch in batches(sorted(keys, key=lambda step: (step.form is not None, step.key != prefix_list))):
         try:
-            client.write("PUT", path("txn"), [*map(operation, batch), *remembered(batch, wishes)])
+            client.write("PUT", path("txn"), [*map(operation, batch), *remembered(batch, desired)])
         except Refused as refusal:
             if "index is stale" in str(refusal) or "doesn't exist" in str(refusal):
                 raise Unsure(str(refusal)) from refusal
             raise
     if keys:
-        forget(client, wishes.owner)
+        forget(client, desired.owner)
 
 
 def reconcile(client: Client, wishes: Wishes) -> Plan:
-    """Change what has to be changed, and make sure that Consul holds it so. Returns what was done."""
+    """Apply the necessary changes and verify the result. Returns the plan that was applied."""
     wishes = remembering(wishes)
-    done = now = plan(wishes, read(client, wishes))
-    unsure = ""
+    initial = pending = plan(wishes, read(client, wishes))
+    last_error = ""
     for _ in range(ROUNDS):
-        if not now.steps:
+        if not pending.steps:
             break
         try:
-            carry_out(client, now.steps, wishes)
+            carry_out(client, pending.steps, wishes)
         except Unsure as error:
-            unsure = str(error)
+            last_error = str(error)
         else:
-            unsure = ""
-        now = plan(wishes, read(client, wishes))
-        if now.steps and not unsure:
-            wrong = ", ".join(str(step.key) for step in now.steps[:5])
+            last_error = ""
+        pending = plan(wishes, read(client, wishes))
+        if pending.steps and not last_error:
+            differing = ", ".join(str(step.key) for step in pending.steps[:5])
             raise Failed(
-                f"Consul holds it in another way than it is declared: {wrong}. Declare it as Consul prints it "
-                "(`consul config read`), or look who else writes it"
+                f"the object in Consul differs from its declaration after the write: {differing}. Declare it as Consul "
+                "prints it (`consul config read`), or check for another writer"
             )
-    if now.steps:
-        raise Failed(f"Consul did not accept a change in {ROUNDS} attempts: {unsure}")
-    return done
+    if pending.steps:
+        raise Failed(f"Consul did not accept a change in {ROUNDS} attempts: {last_error}")
+    return initial
 
 
 def join(client: Client, peers: Mapping[str, str], owner: str, *, check: bool) -> list[str]:
@@ -320,39 +320,39 @@ def join(client: Client, peers: Mapping[str, str], owner: str, *, check: bool) -
     peers: the peering token of each site, by name. A token works once, so an existing peering is never changed.
     """
     try:
-        found = client.get(path("peerings"), absent=()) or ()
+        peerings = client.get(path("peerings"), absent=()) or ()
     except Failed as error:
         if peers or "peering must be enabled" not in str(error):
             raise
         return []
-    known = {one["Name"]: one.get("Meta") or {} for one in found if one.get("State") != "DELETING"}
-    mark = {"holdfast-owner": owner}
-    missing = [name for name in peers if name not in known]
-    surplus = [name for name, meta in known.items() if name not in peers and meta == mark]
+    existing = {item["Name"]: item.get("Meta") or {} for item in peerings if item.get("State") != "DELETING"}
+    marker = {"holdfast-owner": owner}
+    missing = [name for name in peers if name not in existing]
+    surplus = [name for name, meta in existing.items() if name not in peers and meta == marker]
     if not check:
         for name in missing:
-            body = {"PeerName": name, "PeeringToken": peers[name].strip(), "Meta": mark}
+            body = {"PeerName": name, "PeeringToken": peers[name].strip(), "Meta": marker}
             client.write("POST", path("peering/establish"), body)
         for name in surplus:
             client.write("DELETE", path("peering", name))
-    return [f"join the Consul of {name}" for name in missing] + [f"delete the peering {name}" for name in surplus]
+    return [f"establish the peering {name}" for name in missing] + [f"delete the peering {name}" for name in surplus]
 
 
 def keep_servers(client: Client, size: int, *, check: bool) -> list[str]:
-    """Let autopilot take no dead server out of a cluster of this size: one that comes back still has its vote.
+    """Set autopilot's MinQuorum to the cluster size, so that a dead server is still a voter when it returns.
 
-    It goes on doing so when another one has come in its place. What was done, in words.
+    Autopilot still removes a dead server once a replacement has joined. Returns a description of each change.
     """
-    where = path("operator/autopilot/configuration")
-    held = client.get(where)
-    wanted = {**held, "CleanupDeadServers": True, "MinQuorum": size}
-    if wanted == held:
+    endpoint = path("operator/autopilot/configuration")
+    current = client.get(endpoint)
+    desired = {**current, "CleanupDeadServers": True, "MinQuorum": size}
+    if desired == current:
         return []
-    if not check and client.write("PUT", where, wanted, cas=str(held["ModifyIndex"])) is False:
-        raise Failed("somebody else has changed the configuration of autopilot meanwhile; run it again")
-    return [f"keep the votes of {size} servers, whether they run or not"]
+    if not check and client.write("PUT", endpoint, desired, cas=str(current["ModifyIndex"])) is False:
+        raise Failed("the autopilot configuration was modified concurrently; rerun the deploy")
+    return [f"set the autopilot minimum quorum to {size} servers"]
 
 
 def ring(client: Client, accepted: Sequence[str], former: Iterable[str]) -> list[keyring.Turn]:
-    """What the gossip's keyring lacks."""
+    """Return the requests that bring the gossip keyring up to date."""
     return keyring.plan(client.get(path("operator/keyring")), accepted, former) if accepted else []

@@ -14,19 +14,19 @@ from ansible_collections.holdfast.platform.plugins.module_utils._status.report i
 
 
 def report(guard: Mapping[str, Any], _service: str) -> Report:
-    """Ask the server for its leader, and the leader for autopilot's view of the others. Raises Failed."""
+    """Query the server for its leader and, on the leader, for the autopilot health of the others. Raises Failed."""
     access, url = cluster.Access(guard["access"]["ca"], [guard["access"]["password"]]), guard["members"][guard["name"]]
-    answer = cluster.ask(url, access)
-    if isinstance(answer, str):
-        return down(answer)
-    if not answer.leader:
+    status = cluster.ask(url, access)
+    if isinstance(status, str):
+        return down(status)
+    if not status.leader:
         return Report(serving=False, problems=["no leader"], leader=False)
-    if answer.leader.rpartition(":")[0] != urlsplit(url).hostname:
+    if status.leader.rpartition(":")[0] != urlsplit(url).hostname:
         return Report(role="follower", leader=False)
     with access.client([url]) as client:
-        servers = [cluster.Server.of(one) for one in client.health().get("Servers") or ()]
-    newest = max((server.index for server in servers), default=0)
-    lags = {server.name: newest - server.index for server in servers if server.alive and not server.leader}
+        servers = [cluster.Server.of(entry) for entry in client.health().get("Servers") or ()]
+    highest_index = max((server.index for server in servers), default=0)
+    lags = {server.name: highest_index - server.index for server in servers if server.alive and not server.leader}
     return Report(role="leader", leader=True, lags=lags, lag_unit="entries")
 
 

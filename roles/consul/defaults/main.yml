@@ -1,74 +1,74 @@
 ---
 # Members
 # -------
-# Inventory group that holds the servers of this cluster.
+# Inventory group that contains the servers of this cluster.
 consul_group: consul
 
-# Hosts that are servers: `name`, `address`, `zone` and `fqdn` each.
+# Consul servers, each with `name`, `address`, `zone` and `fqdn`.
 consul_members: "{{ lookup('holdfast.platform.hosts', consul_group) }}"
 
-# Consul's name for this site. It can't change once the cluster is formed.
+# Consul datacenter name of this site. It cannot change after the cluster is bootstrapped.
 consul_datacenter: "{{ site_name | default('holdfast') }}"
 
 # Ports
 # -----
-# Port for clients.
+# HTTPS API port for clients.
 consul_https_port: "{{ lookup('holdfast.platform.port', 'consul', 'https') }}"
 
-# Port by which servers replicate.
+# Server RPC port, used for replication.
 consul_server_port: "{{ lookup('holdfast.platform.port', 'consul', 'server') }}"
 
-# Port of the gossip, TCP and UDP.
+# Gossip port, TCP and UDP.
 consul_gossip_port: "{{ lookup('holdfast.platform.port', 'consul', 'gossip') }}"
 
-# Port where every host of the site asks for names below `consul`.
+# DNS port on which all hosts of the site resolve `.consul` names.
 consul_dns_port: "{{ lookup('holdfast.platform.port', 'consul', 'dns') }}"
 
-# Port by which the Consul of other sites reaches this one.
+# Port for cluster peering connections from other sites.
 consul_peering_port: "{{ lookup('holdfast.platform.port', 'consul', 'peering') }}"
 
-# Where the program comes from
-# ----------------------------
-# Web server that publishes the mirror's directory. Without it the controller brings the program.
+# Binary source
+# -------------
+# URL of a web server that serves the mirror directory. If empty, the controller uploads the binary.
 consul_mirror_url: ""
 
 # Settings
 # --------
-# By how much the servers wait longer for each other than Consul does at its fastest, 1 to 10. Raise it for links between sites.
+# Factor that scales the Raft timeouts, from 1 (fastest) to 10. Raise it for links between sites.
 consul_raft_multiplier: 1
 
-# Other settings of an agent's configuration, as a mapping. What the cluster stands on is refused.
+# Additional agent configuration, as a mapping. Settings that the cluster depends on are rejected.
 consul_settings: {}
 
 # Services
 # --------
-# What the servers' hosts offer besides the site's services, by name, each as Consul defines a service: `port`, `tags`, `checks` and so on.
+# Additional services to register on the server hosts, by name. Each is a Consul service definition with `port`, `tags`, `checks` and so on.
 consul_services: {}
 
-# What lives in Consul
-# --------------------
-# Policies by name: `rules`, in HCL, and a `description`.
+# Consul objects
+# --------------
+# ACL policies by name, each with `rules` in HCL and a `description`.
 consul_policies: {}
 
-# Roles by name: `policies`, `services` and a `description`.
+# ACL roles by name, each with `policies`, `services` and a `description`.
 consul_roles: {}
 
-# What applications log in with, by name, as P(holdfast.platform.consul_tokens#lookup) takes them.
+# ACL tokens for applications, by name, in the format of P(holdfast.platform.consul_tokens#lookup).
 consul_tokens: {}
 
 # Configuration entries, as `consul config read` prints them.
 consul_config_entries: []
 
-# Who may connect to a service of the mesh: by service, `allow` or `deny` for each source.
+# Service mesh intentions. Maps each destination service to `allow` or `deny` for each source.
 consul_intentions: {}
 
-# Prepared queries by name, as Consul's interface takes them.
+# Prepared queries by name, in Consul's API format.
 consul_queries: {}
 
-# The Consul of other sites to join, by name, each with the token that was made there for this one.
+# Cluster peerings with other sites, by name, each with the peering token that the other site generated.
 consul_peers: {}
 
-# Values by key. What is no text is written as JSON.
+# KV values by key. Non-string values are stored as JSON.
 consul_kv: {}
 
 # Files that `consul kv export` wrote, as paths or glob patterns relative to the inventory. Their keys are managed like those of consul_kv.
@@ -76,71 +76,72 @@ consul_kv_files: []
 
 # Secrets
 # -------
-# Management tokens that are accepted, today's first.
+# Valid management tokens, the current one first.
 consul_management_tokens: "{{ query('holdfast.platform.secret', 'consul/management', version='accepted') }}"
 
-# Token with which the servers register themselves.
+# Token that the servers use to register their nodes.
 consul_server_token: "{{ lookup('holdfast.platform.secret', 'consul/agent') }}"
 
-# Token with which they register what their hosts offer.
+# Token that the servers use to register the services on their hosts.
 consul_host_token: "{{ lookup('holdfast.platform.secret', 'consul/host') }}"
 
-# Token that counts for who shows none: it finds services, by their names too.
+# Default token for requests without one. It allows service discovery, including DNS lookups.
 consul_reader_token: "{{ lookup('holdfast.platform.secret', 'consul/reader') }}"
 
-# Token that makes copies.
+# Token that takes snapshots.
 consul_snapshot_token: "{{ lookup('holdfast.platform.secret', 'consul/snapshot') }}"
 
-# Keys of the gossip that are accepted, today's first.
+# Valid gossip encryption keys, the current one first.
 consul_gossip_keys: "{{ query('holdfast.platform.secret', 'consul/gossip', version='accepted') }}"
 
 # Access to etcd
 # --------------
-# Base URLs of the etcd members; the lock lies there that lets one server at a time stop.
+# Base URLs of the etcd members. etcd holds the lock that lets only one server stop at a time.
 consul_etcd_endpoints: >-
   {{ lookup('holdfast.platform.hosts', 'etcd') | holdfast.platform.endpoints(lookup('holdfast.platform.port', 'etcd', 'client')) }}
 
-# User, password and key prefix there.
+# User, password and key prefix in etcd.
 consul_etcd_user: "{{ lookup('holdfast.platform.user', 'consul/etcd', 'consul') }}"
 consul_etcd_password: "{{ lookup('holdfast.platform.secret', 'consul/etcd') }}"
 consul_etcd_prefix: /holdfast/consul/
 
 # Backup
 # ------
-# Where copies go: `name`, `address`, `port`, `user`, `known_hosts` and `every` (seconds between two copies) of each repository. An empty list makes no backups.
+# Backup repositories, each with `name`, `address`, `port`, `user`, `known_hosts` and `every` (the backup interval in seconds).
+# An empty list disables backups.
 consul_backup_repositories: "{{ lookup('holdfast.platform.backup_repositories', 'consul') }}"
 
-# Passphrase of the repositories, and the key that their hosts know the servers by.
+# Passphrase that encrypts the backups, and the private key with which the servers log in to the backup stores.
 consul_backup_passphrase: "{{ lookup('holdfast.platform.secret', 'consul/backup') }}"
 consul_backup_ssh_key: "{{ lookup('holdfast.platform.secret', 'consul/backup_ssh') }}"
 
-# When a copy is made, as systemd.time(7) writes it.
+# Backup schedule, as a systemd.time(7) calendar expression.
 consul_backup_calendar: hourly
 
-# How many copies are kept of each period.
+# Number of backups to keep for each period.
 consul_backup_keep: {hourly: 24, daily: 7, weekly: 4, monthly: 12}
 
 # Restore
 # -------
-# Copy that the verb `restore` takes: its id, or a time (the newest copy before it); empty is the newest.
+# Backup to restore: a backup ID, or a time (the latest backup before it). An empty string selects the latest backup.
 # `holdfast restore consul --to TIME` sets it.
 consul_restore_time: ""
 
 # Removal
 # -------
-# Server that the verb `remove` takes out of the cluster, dead or alive; `holdfast remove HOST` sets it.
+# Server that the `remove` operation removes from the cluster, whether it is up or down; `holdfast remove HOST` sets it.
 consul_remove_member: "{{ remove_host | default('') }}"
 
-# Whether the removed server's data are deleted, too. They are kept otherwise.
+# Whether to also delete the removed server's data. By default, the data is kept.
 consul_remove_data: false
 
 # Rotation
 # --------
-# Phase that the verb `rotate` carries out; playbooks/rotate.yml sets it.
+# Phase that the `rotate` operation performs; playbooks/rotate.yml sets it.
 consul_rotation_phase: "{{ rotation_phase | default('added') }}"
 
-# Whether the controller that is at work on one is known to be dead; `holdfast rotate SECRET -e rotate_take_over=true` sets it.
+# Whether to break the lock of a rotation whose controller is known to be dead; `holdfast rotate SECRET -e rotate_take_over=true` sets it.
 consul_rotation_take_over: "{{ rotate_take_over | default(false) }}"
 
-# Whether certificates that are old get their successors; `holdfast rotate --due` sets it.
+# Whether to renew certificates that are due for renewal; `holdfast rotate --due` sets it.
 consul_rotation_due: "{{ rotate_due | default(false) }}"

@@ -2,13 +2,13 @@
 groups:
   - name: consul
     rules:
-      # Also when no server reports the metric.
+      # Also fires when no server reports the metric.
       - alert: ConsulLeaderless
         expr: group(up{job="consul"}) unless on () (consul_server_isLeader{job="consul"} == 1 and on (job, host) up == 1)
         for: 1m
         labels: {severity: critical, service: consul}
         annotations:
-          summary: Consul has had no leader for a minute. Nothing can be written, and locks can't be taken
+          summary: Consul has had no leader for one minute. Writes fail and locks cannot be acquired
           runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#consulleaderless
 
   - name: holdfast/consul/slow

@@ -1,69 +1,68 @@
 ---
 argument_specs:
   main:
-    short_description: Form a Consul cluster or keep it as declared
+    short_description: Deploy and configure a Consul cluster
     description: The variables of defaults/main.yml, with their types.
     options:
       consul_group:
-        description: Inventory group that holds the servers of this cluster.
+        description: Inventory group that contains the servers of this cluster.
         type: str
         default: consul
       consul_members:
-        description: 'Hosts that are servers: name, address, zone and fqdn each. By default those of consul_group.'
+        description: Consul servers, each with name, address, zone and fqdn. By default the hosts in consul_group.
         type: list
         elements: dict
       consul_datacenter:
-        description: Consul's name for this site. It can't change once the cluster is formed.
+        description: Consul datacenter name of this site. It cannot change after the cluster is bootstrapped.
         type: str
         default: site_name | default('holdfast')
       consul_https_port:
-        description: Port for clients.
+        description: HTTPS API port for clients.
         type: int
         default: 8501
       consul_server_port:
-        description: Port by which servers replicate.
+        description: Server RPC port, used for replication.
         type: int
         default: 8300
       consul_gossip_port:
-        description: Port of the gossip, TCP and UDP.
+        description: Gossip port, TCP and UDP.
         type: int
         default: 8301
       consul_dns_port:
-        description: Port where every host of the site asks for names below `consul`.
+        description: DNS port on which all hosts of the site resolve `.consul` names.
         type: int
         default: 8600
       consul_peering_port:
-        description: Port by which the Consul of other sites reaches this one.
+        description: Port for cluster peering connections from other sites.
         type: int
         default: 8503
       consul_mirror_url:
-        description: Web server that publishes the mirror's directory. Without it the controller brings the program.
+        description: URL of a web server that serves the mirror directory. If empty, the controller uploads the binary.
         type: str
         default: ''
       consul_raft_multiplier:
-        description: By how much the servers wait longer for each other than Consul does at its fastest, 1 to 10. Raise it
-          for links between sites.
+        description: Factor that scales the Raft timeouts, from 1 (fastest) to 10. Raise it for links between sites.
         type: raw
         default: 1
       consul_settings:
-        description: Other settings of an agent's configuration. What the cluster stands on is refused.
+        description: Additional agent configuration, as a mapping. Settings that the cluster depends on are rejected.
         type: dict
         default: {}
       consul_services:
-        description: 'What the servers'' hosts offer besides the site''s services, by name, each as Consul defines a service:
-          port, tags, checks and so on.'
+        description: Additional services to register on the server hosts, by name. Each is a Consul service definition with
+          port, tags, checks and so on.
         type: dict
         default: {}
       consul_policies:
-        description: 'Policies by name: rules, in HCL, and a description.'
+        description: ACL policies by name, each with rules in HCL and a description.
         type: dict
         default: {}
       consul_roles:
-        description: 'Roles by name: policies, services and a description.'
+        description: ACL roles by name, each with policies, services and a description.
         type: dict
         default: {}
       consul_tokens:
-        description: What applications log in with, by name, as P(holdfast.platform.consul_tokens#lookup) takes them.
+        description: ACL tokens for applications, by name, in the format of P(holdfast.platform.consul_tokens#lookup).
         type: dict
         no_log: false
         default: {}
@@ -73,19 +72,19 @@ argument_specs:
         elements: dict
         default: []
       consul_intentions:
-        description: 'Who may connect to a service of the mesh: by service, allow or deny for each source.'
+        description: Service mesh intentions. Maps each destination service to allow or deny for each source.
         type: dict
         default: {}
       consul_queries:
-        description: Prepared queries by name, as Consul's interface takes them.
+        description: Prepared queries by name, in Consul's API format.
         type: dict
         default: {}
       consul_peers:
-        description: The Consul of other sites to join, by name, each with the token that was made there for this one.
+        description: Cluster peerings with other sites, by name, each with the peering token that the other site generated.
         type: dict
         default: {}
       consul_kv:
-        description: Values by key. What is no text is written as JSON.
+        description: KV values by key. Non-string values are stored as JSON.
         type: dict
         default: {}
       consul_kv_files:
@@ -95,42 +94,42 @@ argument_specs:
         elements: str
         default: []
       consul_management_tokens:
-        description: Management tokens that are accepted, today's first. By default the site's secret consul/management.
+        description: Valid management tokens, the current one first. By default the site's secret consul/management.
         type: list
         elements: str
         no_log: true
       consul_server_token:
-        description: Token with which the servers register themselves.
+        description: Token that the servers use to register their nodes.
         type: str
         no_log: true
         default: lookup('holdfast.platform.secret', 'consul/agent')
       consul_host_token:
-        description: Token with which they register what their hosts offer.
+        description: Token that the servers use to register the services on their hosts.
         type: str
         no_log: true
         default: lookup('holdfast.platform.secret', 'consul/host')
       consul_reader_token:
-        description: 'Token that counts for who shows none: it finds services, by their names too.'
+        description: Default token for requests without one. It allows service discovery, including DNS lookups.
         type: str
         no_log: true
         default: lookup('holdfast.platform.secret', 'consul/reader')
       consul_snapshot_token:
-        description: Token that makes copies.
+        description: Token that takes snapshots.
         type: str
         no_log: true
         default: lookup('holdfast.platform.secret', 'consul/snapshot')
       consul_gossip_keys:
-        description: Keys of the gossip that are accepted, today's first. By default the site's secret consul/gossip.
+        description: Valid gossip encryption keys, the current one first. By default the site's secret consul/gossip.
         type: list
         elements: str
         no_log: true
       consul_etcd_endpoints:
-        description: Base URLs of the etcd members, where the lock lies that lets one server at a time stop. By default those
-          of the group etcd, if the site has one.
+        description: Base URLs of the etcd members. etcd holds the lock that lets only one server stop at a time. By default
+          the hosts in the etcd group, if the site has one.
         type: list
         elements: str
       consul_etcd_user:
-        description: User in etcd with which a run takes the lock of this cluster.
+        description: etcd user that acquires the lock of this cluster.
         type: str
         default: lookup('holdfast.platform.user', 'consul/etcd', 'consul')
       consul_etcd_password:
@@ -139,16 +138,16 @@ argument_specs:
         no_log: true
         default: lookup('holdfast.platform.secret', 'consul/etcd')
       consul_etcd_prefix:
-        description: Prefix of the keys of consul_etcd_user in etcd.
+        description: Key prefix of consul_etcd_user in etcd.
         type: str
         default: /holdfast/consul/
       consul_backup_repositories:
-        description: 'Where copies go: name, address, port, user, known_hosts and every (seconds between two copies) of each
-          store. An empty list makes no backups. By default the site''s backup stores.'
+        description: Backup repositories, each with name, address, port, user, known_hosts and every (the backup interval
+          in seconds). An empty list disables backups. By default the site's backup stores.
         type: list
         elements: dict
       consul_backup_passphrase:
-        description: Passphrase that encrypts the copies.
+        description: Passphrase that encrypts the backups.
         type: str
         no_log: true
         default: lookup('holdfast.platform.secret', 'consul/backup')
@@ -158,11 +157,11 @@ argument_specs:
         no_log: true
         default: lookup('holdfast.platform.secret', 'consul/backup_ssh')
       consul_backup_calendar:
-        description: When a copy is made, as systemd.time(7) writes it.
+        description: Backup schedule, as a systemd.time(7) calendar expression.
         type: str
         default: hourly
       consul_backup_keep:
-        description: How many copies are kept of each period.
+        description: Number of backups to keep for each period.
         type: dict
         default:
           hourly: 24
@@ -170,19 +169,21 @@ argument_specs:
           weekly: 4
           monthly: 12
       consul_restore_time:
-        description: 'Copy that the verb restore takes: its id, or a time (the newest copy before it); empty is the newest.'
+        description: 'Backup to restore: a backup ID, or a time (the latest backup before it). An empty string selects the
+          latest backup.'
         type: str
         default: ''
       consul_remove_member:
-        description: Server that the verb remove takes out of the cluster, dead or alive; holdfast remove HOST sets it.
+        description: Server that the remove operation removes from the cluster, whether it is up or down; holdfast remove
+          HOST sets it.
         type: str
         default: remove_host | default('')
       consul_remove_data:
-        description: Whether the removed server's data are deleted, too. They are kept otherwise.
+        description: Whether to also delete the removed server's data. By default, the data is kept.
         type: bool
         default: false
       consul_rotation_phase:
-        description: Phase that the verb rotate carries out.
+        description: Phase that the rotate operation performs.
         type: str
         choices:
           - added
@@ -192,35 +193,36 @@ argument_specs:
           - retired
         default: added
       consul_rotation_take_over:
-        description: Whether the controller that is at work on a rotation is known to be dead.
+        description: Whether to break the lock of a rotation whose controller is known to be dead.
         type: bool
         default: false
       consul_rotation_due:
-        description: Whether certificates that are old get their successors.
+        description: Whether to renew certificates that are due for renewal.
         type: bool
         default: false
   verify:
     short_description: Check a Consul cluster
-    description: Reads only. Takes the variables of the entry point main.
+    description: Read-only. Takes the variables of the entry point main.
     options: {}
   backup:
-    short_description: Copy a Consul cluster now
-    description: Takes the variables of the entry point main. What the timer on the servers does every hour.
+    short_description: Back up a Consul cluster now
+    description: Takes the variables of the entry point main. Runs the same backup as the hourly timer on the servers.
     options: {}
   restore:
-    short_description: Bring a Consul cluster to the state of a copy
-    description: Takes the variables of the entry point main. The servers go on running; what they held before is kept in
+    short_description: Restore a Consul cluster from a backup
+    description: Takes the variables of the entry point main. The servers stay online, and their previous state is saved to
       a file.
     options: {}
   rotate:
-    short_description: The part of a Consul cluster in a rotation
-    description: Takes the variables of the entry point main. Can be run any number of times.
+    short_description: Rotate the secrets of a Consul cluster
+    description: Takes the variables of the entry point main. Safe to rerun.
     options: {}
   upgrade:
-    short_description: Bring the servers of a Consul cluster to the version of the lock file
-    description: Takes the variables of the entry point main. A copy first, then one server at a time, the leader last.
+    short_description: Upgrade the Consul servers to the version in the lock file
+    description: Takes the variables of the entry point main. Takes a backup, then performs a rolling upgrade, the leader
+      last.
     options: {}
   remove:
-    short_description: Take a server out of a Consul cluster
-    description: Takes the variables of the entry point main. The server may be dead, or gone from the inventory.
+    short_description: Remove a server from a Consul cluster
+    description: Takes the variables of the entry point main. The server may be dead or no longer in the inventory.
     options: {}

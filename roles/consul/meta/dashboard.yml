@@ -1,24 +1,24 @@
 ---
 title: Consul
 panels:
-  - title: Servers that lead
-    shows: 1 for one of them. 0 for all, and nothing can be written.
+  - title: Leader
+    shows: 1 for the leader. If all servers show 0, writes fail.
     unit: count
     query: max by (host) (consul_server_isLeader{zone=~"$zone"})
-  - title: Servers that may fail
-    shows: As the leader sees it. At 0 the next one that fails stops all writes.
+  - title: Failure tolerance
+    shows: Servers that can fail, as reported by the leader. At 0, one more failure stops all writes.
     unit: count
     query: max by (host) (consul_autopilot_failure_tolerance{zone=~"$zone"} and on (host) consul_server_isLeader == 1)
     site: true
   - title: Writes
-    shows: Settings, registrations and locks that the leader took.
+    shows: KV writes, registrations and locks that the leader accepted.
     unit: rate
     query: sum by (host) (rate(consul_raft_apply{zone=~"$zone"}[5m]))
-  - title: Time of a write
-    shows: Until most servers have it. Over 100 ms, look at their disks and at the network between zones.
+  - title: Raft commit time
+    shows: Time until a quorum has stored a write. Above 100 ms, check the servers' disks and the network between zones.
     unit: seconds
     query: max by (host) (rate(consul_raft_commitTime_sum{zone=~"$zone"}[5m]) / rate(consul_raft_commitTime_count[5m])) / 1000
-  - title: Memory
-    shows: Consul keeps all its data there. Growth without an end is mostly sessions or keys that nobody deletes.
+  - title: Memory usage
+    shows: Consul keeps all data in memory. Unbounded growth usually means sessions or keys that are never deleted.
     unit: bytes
     query: max by (host) (consul_runtime_alloc_bytes{zone=~"$zone"})

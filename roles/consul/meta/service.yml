@@ -1,12 +1,12 @@
 ---
-# What the rest of the house knows of Consul's servers.
+# Service descriptor of the Consul servers.
 tier: data
 kind: quorum
 after: [etcd]
 ports:
   https: {number: 8501}
   server: {number: 8300}
-  peering: {number: 8503, closed: true}     # for other sites, as far as base_firewall_flows lets them in
+  peering: {number: 8503, closed: true}     # for other sites that base_firewall_flows admits
   gossip: {number: 8301}
   gossip_udp: {number: 8301, protocol: udp}
   dns: {number: 8600, protocol: udp}

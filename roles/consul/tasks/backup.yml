@@ -1,6 +1,6 @@
 ---
-# The leader makes the copy; the others leave it to it.
-- name: Copy the cluster
+# Only the leader takes the snapshot.
+- name: Back up the cluster
   ansible.builtin.import_role:
     name: holdfast.platform._common
     tasks_from: copied.yml

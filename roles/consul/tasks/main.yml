@@ -29,8 +29,8 @@
 - name: Apply the configuration
   ansible.builtin.import_tasks: main/configure.yml
 
-# Without data it waits until a cluster lets it in.
-- name: Run the server
+# A server without data waits until it is added to a cluster.
+- name: Start or restart the server
   holdfast.platform.member:
     service: consul
     units: "{{ __consul_units }}"
@@ -39,19 +39,19 @@
     guard: "{{ __consul_guard }}"
   register: __consul_run
 
-- name: Bring the cluster to what is declared
+- name: Apply the declared state to the cluster
   holdfast.platform.consul_state:
   module_defaults:
     holdfast.platform.consul_state: "{{ __consul_state }}"
   run_once: true
   register: __consul_cluster
 
-- name: Form the cluster
+- name: Bootstrap the cluster
   ansible.builtin.include_tasks: main/form.yml
   when: not __consul_cluster.formed and not ansible_check_mode
 
-# The timer waits for the next full hour.
-- name: Make the first copy
+# The timer does not fire until the next full hour.
+- name: Take the initial backup
   holdfast.platform.restic:
     settings: "{{ __consul_backup }}/settings.json"
     state: begun

@@ -1,12 +1,12 @@
 ---
-- name: Go on with whoever answers
+- name: Continue with the reachable servers only
   ansible.builtin.import_role:
     name: holdfast.platform._common
     tasks_from: leaving.yml
   vars: {leaving_key: consul_remove_member}
 
-# A leader hands over first.
-- name: Stop it on its host
+# A leader transfers leadership first.
+- name: Stop Consul on the removed server
   holdfast.platform.member:
     service: consul
     units: "{{ __consul_units }}"
@@ -14,7 +14,7 @@
     guard: "{{ __consul_guard }}"
   when: inventory_hostname == consul_remove_member
 
-- name: Let the others forget it
+- name: Remove the server from the cluster
   holdfast.platform.consul_member:
     state: absent
     name: "{{ consul_remove_member }}"
@@ -23,22 +23,22 @@
   run_once: true
   register: __consul_left
 
-- name: Make sure that the name was one
+- name: Check that the server name is known
   ansible.builtin.assert:
     that: __consul_left.changed or consul_remove_member in __consul_names
     fail_msg: >-
-      consul_remove_member is {{ consul_remove_member }}, which neither the inventory nor the cluster knows; nothing was done. Known:
+      consul_remove_member is {{ consul_remove_member }}, which is in neither the inventory nor the cluster; nothing was changed. Known servers:
       {{ __consul_names | union(__consul_left.servers) | sort | join(', ') }}
     quiet: true
   run_once: true
 
-- name: Delete its data
+- name: Delete the removed server's data
   ansible.builtin.file:
     path: "{{ __consul_data }}"
     state: absent
   when: [inventory_hostname == consul_remove_member, consul_remove_data | bool]
 
-- name: Record what was done
+- name: Record the result of the removal
   ansible.builtin.set_fact:
     recorded_figures: # noqa: var-naming[no-role-prefix]
       member: "{{ consul_remove_member }}"

@@ -1,7 +1,7 @@
 ---
-# The copy is fetched and checked first. Then the servers, who go on running, take its state all at once. A run that was cut off is run again
-# from its beginning.
-- name: Choose the copy
+# The backup is downloaded and verified first, then restored atomically while the servers stay online. After an interruption, rerun the restore
+# from the start.
+- name: Select the backup
   holdfast.platform.restic:
     settings: "{{ __consul_backup }}/settings.json"
     state: chosen
@@ -10,13 +10,13 @@
   any_errors_fatal: true
   register: __consul_chosen
 
-- name: Remember when it began
+- name: Record the start time
   ansible.builtin.set_fact:
     __consul_begin: "{{ now(utc=true).timestamp() }}"
     __consul_token: "{{ now(utc=true).strftime('%Y%m%dT%H%M%S') }}"
   run_once: true
 
-- name: Bring the cluster back
+- name: Restore the cluster
   module_defaults:
     holdfast.platform.consul_restore: >-
       {{ __consul_access | combine({'settings': __consul_backup ~ '/settings.json', 'copy': __consul_chosen.chosen, 'token': __consul_token}) }}
@@ -24,7 +24,7 @@
     holdfast.platform.consul_state: "{{ __consul_state }}"
   any_errors_fatal: true
   block:
-    - name: Fetch and check the copy
+    - name: Download and verify the backup
       holdfast.platform.consul_restore:
         state: prepared
         named: "{{ consul_restore_time | length > 0 }}"
@@ -36,29 +36,29 @@
         service: consul
         units: ["{{ __consul_unit }}"]
 
-    # Where all data were lost. A server that knows of a cluster stays as it is.
-    - name: Form the cluster
+    # Needed after a total data loss. A server that belongs to a cluster is left unchanged.
+    - name: Bootstrap the cluster if all servers are empty
       holdfast.platform.consul_member:
         state: formed
         name: "{{ inventory_hostname }}"
 
-    - name: Note when clients lose the state of now
+    - name: Record the start of the outage
       ansible.builtin.set_fact:
         __consul_outage: "{{ now(utc=true).timestamp() }}"
       run_once: true
 
-    - name: Put the state of the copy in its place
+    - name: Restore the snapshot
       holdfast.platform.consul_restore:
         state: restored
       run_once: true
       register: __consul_restored
 
-    - name: Bring the cluster to what is declared today
+    - name: Apply the currently declared state to the cluster
       holdfast.platform.consul_state:
       when: not ansible_check_mode
       run_once: true
 
-- name: Record what was done
+- name: Record the result of the restore
   ansible.builtin.set_fact:
     recorded_figures: # noqa: var-naming[no-role-prefix]
       copy: "{{ __consul_chosen.chosen.id[:8] }}"
@@ -77,7 +77,7 @@
       sessions_ended: "{{ __consul_restored.sessions }}"
   run_once: true
 
-- name: Say what was done
+- name: Show the result of the restore
   ansible.builtin.debug:
     var: recorded_figures
   run_once: true

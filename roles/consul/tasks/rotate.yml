@@ -1,31 +1,31 @@
 ---
-# What the cluster accepts follows from the versions of the secrets: in the middle of a rotation there is a token for each value, and the gossip
-# is read with both keys.
-- name: Keep other controllers out
+# The secret versions determine what the cluster accepts. During a rotation, there is a token for each value, and gossip is decrypted with
+# both keys.
+- name: Lock out other controllers
   holdfast.platform.rotation:
     state: fenced
     owner: consul
     take_over: "{{ consul_rotation_take_over }}"
   when: __consul_rotating | length > 0
 
-- name: Follow the site's CA and the backup stores
+- name: Apply changes to the site CA and the backup store keys
   ansible.builtin.include_tasks: main.yml
   when: __consul_follows
 
-- name: Accept what is used now and next
+- name: Reconcile the tokens and gossip keys with the current and new secrets
   holdfast.platform.consul_state:
   module_defaults:
     holdfast.platform.consul_state: "{{ __consul_state }}"
   when: __consul_rotating | length > 0 and consul_rotation_phase in ['added', 'switched', 'retired']
   run_once: true
 
-- name: Use the new values on the servers
+- name: Switch the servers to the new secrets
   when: __consul_rotating | length > 0 and consul_rotation_phase == 'switched'
   block:
-    - name: Lay them down
+    - name: Write the new secrets to the configuration files
       ansible.builtin.import_tasks: main/configure.yml
 
-    - name: Let the servers read them
+    - name: Reload the servers
       holdfast.platform.member:
         service: consul
         units: "{{ __consul_units }}"
@@ -33,8 +33,8 @@
         bundles: [consul]
         guard: "{{ __consul_guard }}"
 
-# The repositories know both passphrases before the servers use the new one, and the old one until they all do.
-- name: Open the repositories of the backups with what is used now and next
+# The repositories accept the new passphrase before any server uses it, and the old one until all servers have switched.
+- name: Update the passphrases of the backup repositories
   holdfast.platform.restic_keys:
     service: consul
     settings: "{{ __consul_backup }}/settings.json"
@@ -42,7 +42,7 @@
   when: "'consul/backup' in __consul_rotating and __consul_backups"
   throttle: 1
 
-- name: Try the servers' own new tokens from here
+- name: Verify that the servers' new tokens are accepted
   holdfast.platform.credentials:
     state: accepted
     credentials: "{{ __consul_new }}"
@@ -50,7 +50,7 @@
   vars:
     __consul_new: "{{ lookup('holdfast.platform.credentials', __consul_own_credentials, phase='verified', version='next') }}"
 
-- name: Make sure that their old ones are refused
+- name: Verify that the servers' old tokens are rejected
   holdfast.platform.credentials:
     state: refused
     credentials: "{{ __consul_old }}"

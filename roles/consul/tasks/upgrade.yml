@@ -1,6 +1,6 @@
 ---
-# The lock file's version: a copy of the data first, then one server at a time, the leader last. Run again, it goes on where it was cut off.
-- name: Make sure that the cluster is whole
+# Upgrade to the version in the lock file: take a backup, then restart one server at a time, the leader last. A rerun resumes an interrupted upgrade.
+- name: Check that the cluster is healthy
   holdfast.platform.consul_health:
     upgrading: true
   module_defaults:
@@ -9,7 +9,7 @@
   any_errors_fatal: true
   register: __consul_health
 
-- name: Refuse an unsupported change of version
+- name: Refuse an unsupported version change
   holdfast.platform.consul_info:
     members: "{{ __consul_urls }}"
     kind: server
@@ -18,7 +18,7 @@
   run_once: true
   any_errors_fatal: true
 
-- name: Upgrade server by server
+- name: Perform a rolling upgrade
   module_defaults:
     holdfast.platform.artifact:
       names: [consul]
@@ -26,22 +26,22 @@
       directory: "{{ mirror_directory | default(omit) }}"
       lock: "{{ mirror_lock | default(omit) }}"
   block:
-    - name: Fetch the program
+    - name: Download the new binary
       holdfast.platform.artifact:
         state: fetched
-      any_errors_fatal: true # or the servers that can would go ahead, and the cluster would have two versions
+      any_errors_fatal: true # otherwise the other servers would continue, and the cluster would run two versions
 
-    # A newer version writes its data so that the older one can't read them: there is no way back but a copy.
-    - name: Copy the cluster before its program changes
+    # An older version cannot read the data of a newer one, so a backup is the only way to roll back.
+    - name: Back up the cluster before the upgrade
       ansible.builtin.include_tasks: backup.yml
       when: [__consul_backups, __consul_stale | length > 0]
 
-    - name: Bring the program into use
+    - name: Activate the new binary
       holdfast.platform.artifact:
       register: __consul_program
 
-    # Followers first: the guard lets the leader wait for them.
-    - name: Start the servers anew
+    # The guard makes the leader wait until the followers have restarted.
+    - name: Restart the servers
       holdfast.platform.member:
         service: consul
         units: ["{{ __consul_unit }}"]
@@ -49,14 +49,14 @@
         guard: "{{ __consul_guard }}"
       register: __consul_renewed
 
-- name: Record what was done
+- name: Record the result of the upgrade
   ansible.builtin.set_fact:
     recorded_figures: # noqa: var-naming[no-role-prefix]
       members: "{{ ansible_play_hosts | map('extract', hostvars, '__consul_renewed') | selectattr('changed') | length }}"
       version: "{{ __consul_version }}"
   run_once: true
 
-- name: Tell what was done
+- name: Show the result of the upgrade
   ansible.builtin.debug:
-    msg: "Consul {{ __consul_version }}: {{ recorded_figures.members }} servers started anew"
+    msg: "Consul {{ __consul_version }}: {{ recorded_figures.members }} servers restarted"
   run_once: true

@@ -1,14 +1,14 @@
 ---
-# Each is checked whatever the one before has found.
-- name: Check cluster and copies
+# The backups are checked even if the cluster check fails.
+- name: Check the cluster and the backups
   block:
     - name: Check the cluster
       holdfast.platform.consul_health:
       module_defaults:
         holdfast.platform.consul_health: "{{ __consul_access }}"
   always:
-    # One server asks for all: the repositories are the same. The timer of each is a unit that base watches.
-    - name: Check the copies
+    # All servers share the repositories, so one server checks them. The base role monitors each server's timer.
+    - name: Check the backups
       holdfast.platform.restic:
         settings: "{{ __consul_backup }}/settings.json"
         state: verified

@@ -1,5 +1,5 @@
 ---
-# What this role calls things.
+# Package names, unit names and paths.
 __consul_packages: [restic, openssh-client]
 __consul_unit: consul.service
 __consul_backup_timer: holdfast-backup-consul.timer
@@ -7,7 +7,7 @@ __consul_backups: "{{ consul_backup_repositories | length > 0 }}"
 __consul_units: "{{ [__consul_unit] + ([__consul_backup_timer] if __consul_backups else []) }}"
 
 __consul_data: /var/lib/consul
-# Read by systemd for commands of root's too, so it lies where the service can't write.
+# systemd also applies this file to commands that run as root, so the service must not be able to write to it.
 __consul_first_start: /var/lib/holdfast/consul/first-start.env
 __consul_pki: /etc/holdfast/pki/consul
 __consul_backup: /etc/holdfast/backup/consul
@@ -20,14 +20,14 @@ __consul_own_files:
   /etc/consul.d/holdfast.json: {mode: "0640", group: consul, unit: "{{ __consul_unit }}", effect: restart}
   /etc/consul.d/tokens.json: {mode: "0640", group: consul, unit: "{{ __consul_unit }}", effect: reload}
   /etc/consul.d/services.json: {mode: "0640", group: consul, unit: "{{ __consul_unit }}", effect: reload}
-  # Counts at the very first start; later the servers keep the keyring themselves, and consul_state tells them.
+  # Used only at the first start. After that, the servers store the keyring themselves, and consul_state updates it.
   /etc/consul.d/gossip.json: {mode: "0640", group: consul, effect: none}
-  # Counts from the next start on, and is worth none.
+  # Takes effect at the next start; a change does not justify a restart.
   /etc/systemd/system/consul.service: {effect: none}
   /usr/local/lib/holdfast/consul/snapshot:
     {mode: "0755", effect: none, content: "{{ __consul_interpreter ~ lookup('ansible.builtin.file', __consul_sources ~ '/_consul/snapshot.py') }}\n"}
 
-# This host, and how the cluster is reached.
+# This host, and the connection to the cluster.
 __consul_self: "{{ consul_members | selectattr('name', 'equalto', inventory_hostname) | first }}"
 __consul_names: "{{ consul_members | map(attribute='name') }}"
 __consul_urls: "{{ dict(__consul_names | zip(consul_members | holdfast.platform.endpoints(consul_https_port))) }}"
@@ -36,7 +36,7 @@ __consul_access:
   ca: "{{ __consul_pki }}/ca.crt"
   tokens: "{{ [consul_management_tokens] | flatten }}"
 
-# Servers prove to each other that they are servers of this site by this name; Consul fixes its form.
+# Servers authenticate each other as servers of this site by this name. Consul prescribes its format.
 __consul_certificates:
   consul:
     owner: consul
@@ -44,7 +44,7 @@ __consul_certificates:
     usage: [server, client]
     names: [consul, "server.{{ consul_datacenter }}.consul"]
 
-# An agent's configuration: what the site may set, before what it must not.
+# The agent configuration: defaults, then the site's settings, then the reserved settings.
 __consul_configuration: >-
   {{ __consul_free | combine(consul_settings | holdfast.platform.unreserved('consul_settings', __consul_fixed), recursive=true)
      | combine(__consul_fixed) }}
@@ -52,7 +52,7 @@ __consul_free:
   log_level: WARN
   disable_update_check: true
   performance: {raft_multiplier: "{{ consul_raft_multiplier | holdfast.platform.typed('consul_raft_multiplier') }}"}
-  # Figures without a host's name in theirs. What is not renewed for so long is forgotten.
+  # Omit the host name from metric names. Metrics that are not updated within the retention time expire.
   telemetry: {disable_hostname: true, prometheus_retention_time: 1h}
 __consul_fixed:
   server: true
@@ -63,7 +63,7 @@ __consul_fixed:
   client_addr: "{{ __consul_self.address }} 127.0.0.1"
   retry_join: "{{ consul_members | rejectattr('name', 'equalto', inventory_hostname) | holdfast.platform.endpoints(consul_gossip_port)
     | map('regex_replace', '^https://', '') }}"
-  # A server that stops comes back: it keeps its vote.
+  # A stopped server is expected to return, so it remains a voter.
   leave_on_terminate: false
   skip_leave_on_interrupt: true
   ports:
@@ -87,7 +87,7 @@ __consul_fixed:
       tls_min_version: TLSv1_2
     internal_rpc: {verify_incoming: true, verify_server_hostname: true}
 
-# What the servers themselves need in Consul, beside what the site declares.
+# The site's declared state, plus the policies and tokens that the servers themselves need.
 __consul_state: >-
   {{ __consul_access | combine({
        'owner': consul_datacenter,
@@ -123,7 +123,7 @@ __consul_own_policies:
     description: Prometheus asks for figures
     rules: |
       agent_prefix "" { policy = "read" }
-  # Whoever reads a copy reads all tokens in it; Consul asks for the same right.
+  # A snapshot contains all tokens, so Consul requires the same permission as for reading them.
   holdfast-snapshot:
     description: Copies of everything
     rules: |
@@ -136,7 +136,7 @@ __consul_own_tokens:
   holdfast-snapshot: {secret: consul/snapshot, policies: [holdfast-snapshot]}
   holdfast-metrics: {secret: consul/metrics, policies: [holdfast-metrics]}
 
-# The secrets whose rotation is at the phase that is carried out, and those that the servers themselves log in with.
+# The secrets whose rotation is in the current phase, and the servers' own credentials.
 __consul_rotating: "{{ lookup('holdfast.platform.rotating', 'consul', consul_rotation_phase) }}"
 __consul_own_credentials:
   - {secret: consul/management, user: holdfast-management}
@@ -146,7 +146,7 @@ __consul_own_credentials:
   - {secret: consul/snapshot, user: holdfast-snapshot}
   - {secret: consul/metrics, user: holdfast-metrics}
 
-# Who may stop when: the servers are asked, and the cluster's lock lies in etcd.
+# The guard queries the servers to decide which one may stop, and keeps the cluster's lock in etcd.
 __consul_certificate:
   ca: "{{ __consul_pki }}/ca.crt"
   certificate: "{{ __consul_pki }}/consul.crt"
@@ -161,11 +161,11 @@ __consul_guard:
     {{ __consul_certificate | combine({'endpoints': consul_etcd_endpoints | holdfast.platform.listed, 'user': consul_etcd_user,
        'password': consul_etcd_password, 'prefix': consul_etcd_prefix ~ 'guard/' ~ consul_datacenter ~ '/'}) }}
 
-# Where an upgrade goes, and the servers that run another version.
+# The target version of an upgrade, and the servers that run another version.
 __consul_version: "{{ lookup('holdfast.platform.artifact', 'consul') }}"
 __consul_stale: "{{ __consul_health.versions | dict2items | rejectattr('value', 'equalto', __consul_version) | map(attribute='key') }}"
 
-# What is copied, how, and where to.
+# The backup job definition.
 __consul_backup_declared:
   service: consul
   title: Consul
@@ -183,7 +183,7 @@ __consul_backup_declared:
   calendar: "{{ consul_backup_calendar }}"
   keep: "{{ consul_backup_keep | holdfast.platform.typed('consul_backup_keep') }}"
 
-# Whether files change in this phase: certificates and trusted roots, those of the site's CA or all that are old, or keys for the backup stores.
+# Whether this phase changes files: certificates and trusted CAs (for a CA rotation or a due renewal), or the backup store keys.
 __consul_follows: >-
   {{ (consul_rotation_phase in ['added', 'switched', 'retired']
        and (lookup('holdfast.platform.rotating', 'pki', consul_rotation_phase)

@@ -2,7 +2,7 @@
 groups:
   - name: holdfast/consul_agent
     rules:
-      # Agents are not scraped, so systemd is the source.
+      # Agents are not scraped, so this uses the systemd unit state.
       - alert: MemberDown
         expr: max by (host, zone) (node_systemd_unit_state{name="consul.service", state="active"}) == 0 unless on (host) up{job="consul"}
         for: 2m

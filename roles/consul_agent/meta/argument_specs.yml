@@ -1,23 +1,23 @@
 ---
 argument_specs:
   main:
-    short_description: Run an agent of Consul on a host that is none of its servers
+    short_description: Deploy a Consul client agent on a host that is not a Consul server
     description: The variables of defaults/main.yml, with their types.
     options:
       consul_agent_servers:
-        description: 'Consul''s servers: name, address, zone and fqdn each. By default the hosts of the group consul.'
+        description: Consul servers, each with name, address, zone and fqdn. By default the hosts in the consul group.
         type: list
         elements: dict
       consul_agent_datacenter:
-        description: Consul's name for this site, the same as the servers have.
+        description: Consul datacenter name of this site. It must match that of the servers.
         type: str
         default: site_name | default('holdfast')
       consul_agent_servers_port:
-        description: Port of the servers' gossip, TCP and UDP.
+        description: Gossip port of the servers, TCP and UDP.
         type: int
         default: 8301
       consul_agent_gossip_port:
-        description: Port of this host's gossip, TCP and UDP.
+        description: Gossip port of this agent, TCP and UDP.
         type: int
         default: 8301
       consul_agent_servers_https_port:
@@ -25,39 +25,38 @@ argument_specs:
         type: int
         default: 8501
       consul_agent_http_port:
-        description: Port where programs of this host ask without TLS.
+        description: HTTP API port for local applications, without TLS.
         type: int
         default: 8500
       consul_agent_dns_port:
-        description: Port where programs of this host ask for names below consul.
+        description: DNS port on which local applications resolve `.consul` names.
         type: int
         default: 8600
       consul_agent_mirror_url:
-        description: Web server that publishes the mirror's directory. Without it the controller brings the program.
+        description: URL of a web server that serves the mirror directory. If empty, the controller uploads the binary.
         type: str
         default: ''
       consul_agent_settings:
-        description: Further settings of the agent's configuration, such as `limits` or `telemetry`. Addresses, ports, TLS
-          and ACLs are reserved.
+        description: Additional agent configuration, such as `limits` or `telemetry`. Addresses, ports, TLS and ACLs are reserved.
         type: dict
         default: {}
       consul_agent_anonymous_registration:
-        description: Whether every process of the host may register any service without a token. Only for applications that
+        description: Whether any process on the host may register any service without a token. Only for applications that
           cannot send one yet.
         type: bool
         default: false
       consul_agent_services:
-        description: 'What this host offers besides the services of the site, by name, each as Consul defines a service: port,
-          tags, checks and so on.'
+        description: Additional services to register on this host, by name. Each is a Consul service definition with port,
+          tags, checks and so on.
         type: dict
         default: {}
       consul_agent_token:
-        description: Token with which the agent registers its host.
+        description: Token that the agent uses to register its node.
         type: str
         no_log: true
         default: lookup('holdfast.platform.secret', 'consul/agent')
       consul_agent_host_token:
-        description: Token with which the agent registers the declared services.
+        description: Token that the agent uses to register the declared services.
         type: str
         no_log: true
         default: lookup('holdfast.platform.secret', 'consul/host')
@@ -73,16 +72,17 @@ argument_specs:
         elements: str
         no_log: true
       consul_agent_gossip_key:
-        description: Key of the gossip at the agent's very first start.
+        description: Gossip encryption key for the agent's first start.
         type: str
         no_log: true
         default: lookup('holdfast.platform.secret', 'consul/gossip')
       consul_agent_remove_member:
-        description: Host whose agent `remove` takes out of the cluster, dead or alive; `holdfast remove HOST` sets it.
+        description: Host whose agent the `remove` operation removes from the cluster, whether it is up or down; `holdfast
+          remove HOST` sets it.
         type: str
         default: remove_host | default('')
       consul_agent_rotation_phase:
-        description: Phase that the verb rotate carries out.
+        description: Phase that the rotate operation performs.
         type: str
         choices:
           - added
@@ -92,22 +92,22 @@ argument_specs:
           - retired
         default: added
       consul_agent_rotation_due:
-        description: Whether certificates that are old get their successors.
+        description: Whether to renew certificates that are due for renewal.
         type: bool
         default: false
   verify:
-    short_description: Check an agent of Consul
-    description: Reads only. Takes the variables of the entry point main.
+    short_description: Check a Consul agent
+    description: Read-only. Takes the variables of the entry point main.
     options: {}
   upgrade:
-    short_description: Bring agents of Consul to the version of the lock file
-    description: Takes the variables of the entry point main. After the servers.
+    short_description: Upgrade the Consul agents to the version in the lock file
+    description: Takes the variables of the entry point main. Upgrade the servers first.
     options: {}
   remove:
     short_description: Stop an agent, and remove its host and services from Consul
-    description: Takes the variables of the entry point main. The host may be dead, or gone from the inventory.
+    description: Takes the variables of the entry point main. The host may be dead or no longer in the inventory.
     options: {}
   rotate:
-    short_description: The part of an agent of Consul in a rotation
-    description: Takes the variables of the entry point main. Can be run any number of times.
+    short_description: Rotate the secrets of a Consul agent
+    description: Takes the variables of the entry point main. Safe to rerun.
     options: {}

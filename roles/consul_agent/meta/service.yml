@@ -1,11 +1,11 @@
 ---
-# What the rest of the house knows of Consul's agents, on hosts that are no servers of it.
-title: Consul's agents
+# Service descriptor of the Consul client agents, which run on hosts that are not Consul servers.
+title: Consul agents
 tier: app
 kind: stateless
 after: [consul]
 ports:
-  http: {number: 8500, closed: true}      # for this host's own programs
+  http: {number: 8500, closed: true}      # for local applications only
   dns: {number: 8600, protocol: udp, closed: true}
   gossip: {number: 8301, closed: true}
   gossip_udp: {number: 8301, protocol: udp, closed: true}

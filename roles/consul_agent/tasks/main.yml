@@ -15,7 +15,7 @@
     lock: "{{ lookup('holdfast.platform.consul_lock', __consul_agent_host.install) }}"
   when: __consul_agent_host.install | length > 0
 
-- name: Create the user
+- name: Create the consul user
   holdfast.platform.packages:
     names: []
     users: [consul]
@@ -33,12 +33,12 @@
     validate: [[/usr/local/bin/consul, validate, /etc/consul.d]]
   register: __consul_agent_bundle
 
-- name: Run the agent
+- name: Start or restart the agent
   holdfast.platform.member:
     service: consul_agent
     units: [consul.service]
     effects: "{{ __consul_agent_bundle.effects }}"
     bundles: [consul_agent]
     ready: "{{ __consul_agent_ready }}"
-  # Running agents restart one at a time. Ansible evaluates this also when a rotation skips the tasks above.
+  # Running agents restart one at a time. Ansible evaluates this even when a rotation skips the tasks above.
   throttle: "{{ ('restart' in (__consul_agent_bundle.effects | default({})).values() and not __consul_agent_host.install) | int }}"

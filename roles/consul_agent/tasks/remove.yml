@@ -1,5 +1,5 @@
 ---
-# The play includes the servers: one of them makes the cluster forget the agent, whose host may be dead.
+# The play includes the servers. One of them removes the agent from the cluster, because the agent's host may be dead.
 - name: Continue with the reachable hosts only
   ansible.builtin.import_role:
     name: holdfast.platform._common
@@ -9,7 +9,7 @@
 - name: Require a reachable server
   ansible.builtin.assert:
     that: __consul_agent_reachable | length > 0
-    fail_msg: no Consul server takes part in this run; start one, and run without --limit
+    fail_msg: no Consul server is part of this run; start one, and rerun without --limit
     quiet: true
 
 - name: Stop the agent
@@ -30,10 +30,10 @@
   when: [inventory_hostname == __consul_agent_reachable | first, consul_agent_remove_member not in __consul_agent_urls]
   register: __consul_agent_left
 
-- name: Refuse an unknown name
+- name: Check that the agent name is known
   ansible.builtin.assert:
     that: __consul_agent_left.changed or consul_agent_remove_member in groups['all'] + __consul_agent_left.servers
-    fail_msg: consul_agent_remove_member is {{ consul_agent_remove_member }}, which neither the inventory nor Consul knows; nothing was done
+    fail_msg: consul_agent_remove_member is {{ consul_agent_remove_member }}, which is in neither the inventory nor Consul; nothing was changed
     quiet: true
   when: __consul_agent_left is not skipped
 

@@ -1,5 +1,5 @@
 ---
-- name: Follow the site's CA and the secrets of Consul
+- name: Apply changes to the site CA and the Consul secrets
   ansible.builtin.import_tasks: main.yml
   when: >-
     (__consul_agent_rotating | length > 0 and consul_agent_rotation_phase in ['added', 'switched', 'retired'])

@@ -1,6 +1,6 @@
 ---
-# After the servers: an agent is never newer than they are. It is away for a second, and its services stay registered.
-- name: Refuse an upgrade before that of the servers
+# Runs after the servers, because an agent must never be newer than them. An agent is down for a second, and its services stay registered.
+- name: Refuse to upgrade the agents before the servers
   holdfast.platform.consul_info:
     members: "{{ __consul_agent_urls }}"
     kind: agent
@@ -10,7 +10,7 @@
   any_errors_fatal: true
   register: __consul_agent_cluster
 
-- name: Bring the program into use
+- name: Activate the new binary
   holdfast.platform.artifact:
     names: [consul]
     url: "{{ consul_agent_mirror_url }}"
@@ -18,7 +18,7 @@
     lock: "{{ mirror_lock | default(omit) }}"
   register: __consul_agent_program
 
-# An interrupted upgrade has installed the binary, and left the old process running.
+# An interrupted upgrade may have installed the binary but left the old process running.
 - name: Restart the agents that run another version
   holdfast.platform.member:
     service: consul_agent
@@ -30,7 +30,7 @@
   throttle: 1
   register: __consul_agent_renewed
 
-- name: Record what was done
+- name: Record the result of the upgrade
   ansible.builtin.set_fact:
     recorded_figures: # noqa: var-naming[no-role-prefix]
       hosts: "{{ ansible_play_hosts | map('extract', hostvars, '__consul_agent_renewed') | selectattr('changed') | length }}"

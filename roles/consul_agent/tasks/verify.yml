@@ -1,6 +1,6 @@
 ---
-- name: Ask the servers through the agent
+- name: Query the servers through the agent
   holdfast.platform.host_health:
     units: [consul.service]
     urls:
-      - {url: "{{ __consul_agent_ready.url }}", says: the agent does not reach Consul's servers}
+      - {url: "{{ __consul_agent_ready.url }}", says: the agent cannot reach the Consul servers}

@@ -5,15 +5,15 @@ __consul_agent_urls: >-
 __consul_agent_reachable: "{{ ansible_play_hosts | select('in', __consul_agent_urls) }}"
 __consul_agent_version: "{{ lookup('holdfast.platform.artifact', 'consul') }}"
 __consul_agent_pki: /etc/holdfast/pki/consul_agent
-# It answers this when it reaches the servers, and they have a leader.
+# This request succeeds only if the agent can reach the servers and they have a leader.
 __consul_agent_ready: {url: "http://127.0.0.1:{{ consul_agent_http_port }}/v1/catalog/nodes"}
 __consul_agent_files:
   /etc/consul.d/agent.json: {mode: "0640", group: consul, unit: consul.service, effect: restart}
   /etc/consul.d/tokens.json: {mode: "0640", group: consul, unit: consul.service, effect: reload}
   /etc/consul.d/services.json: {mode: "0640", group: consul, unit: consul.service, effect: reload}
-  # Counts at the very first start; later all members of the gossip tell each other.
+  # Used only at the first start. After that, keyring changes are distributed through gossip.
   /etc/consul.d/gossip.json: {mode: "0640", group: consul, effect: none}
-  /etc/systemd/system/consul.service: {effect: none}          # counts from the next start on, and is worth none
+  /etc/systemd/system/consul.service: {effect: none}          # takes effect at the next start; does not justify a restart
 
 # Earlier releases let requests without a token register services. An agent allows that for as long as it has such services.
 __consul_agent_default_token: >-
@@ -35,7 +35,7 @@ __consul_agent_fixed:
   bind_addr: "{{ __consul_agent_self.address }}"
   client_addr: 127.0.0.1
   retry_join: "{{ consul_agent_servers | holdfast.platform.endpoints(consul_agent_servers_port) | map('regex_replace', '^https://', '') }}"
-  # Its host comes back after a restart, with the same services.
+  # The host is expected to return after a restart, with the same services.
   leave_on_terminate: false
   skip_leave_on_interrupt: true
   ports:
@@ -56,7 +56,7 @@ __consul_agent_fixed:
       tls_min_version: TLSv1_2
     internal_rpc: {verify_incoming: true, verify_server_hostname: true}
 
-# The secrets of which this host's files are made, as far as their rotation is at the phase that is carried out.
+# The secrets used in this host's files whose rotation is in the current phase.
 __consul_agent_rotating: >-
   {{ lookup('holdfast.platform.rotating', 'consul', consul_agent_rotation_phase)
      + lookup('holdfast.platform.rotating', 'pki', consul_agent_rotation_phase) }}

@@ -1,10 +1,10 @@
 ---
-# Consul's servers: `name`, `address`, `zone` and `fqdn` each. Without any there is nothing to do. Nodes of Kubernetes hand their name servers on to pods,
-# where an address of the host itself leads nowhere: they have none.
+# Consul servers, each with `name`, `address`, `zone` and `fqdn`. If the list is empty, the role does nothing. It is empty on Kubernetes nodes,
+# because they pass their name servers on to pods, which cannot reach the host's loopback address.
 consul_names_servers: "{{ [] if 'kubernetes_node' in group_names else lookup('holdfast.platform.hosts', 'consul') }}"
 
-# Port where they answer DNS.
+# DNS port of the Consul servers.
 consul_names_port: "{{ lookup('holdfast.platform.port', 'consul', 'dns') }}"
 
-# Where this host's own programs ask. Nobody else may listen there.
+# Address of the DNS forwarder for local applications. No other process may listen on it.
 consul_names_address: 127.0.0.55

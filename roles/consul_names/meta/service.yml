@@ -1,6 +1,6 @@
 ---
-# What the rest of the house knows of the names below `consul`, which every host of a site with Consul can look up.
-title: Consul's names
+# Service descriptor of the DNS forwarder that resolves `.consul` names on every host of a site with Consul.
+title: Consul DNS
 kind: stateless
 everywhere: true
 after: [consul]

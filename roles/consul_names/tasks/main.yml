@@ -1,12 +1,12 @@
 ---
-- name: Look up names below `consul`, at a site that has them
+- name: Configure DNS forwarding if the site has Consul servers
   when: consul_names_servers | length > 0
   block:
     - name: Install the packages
       holdfast.platform.packages:
         names: [dnsmasq-base]
 
-    # Until the forwarder runs, lookups are refused at once and go on to the next name server.
+    # Until the forwarder is running, lookups are refused immediately and fall through to the next name server.
     - name: Put the forwarder first in /etc/resolv.conf
       holdfast.platform.consul_resolver:
         address: "{{ consul_names_address }}"
@@ -20,7 +20,7 @@
         validate: [[/usr/sbin/dnsmasq, --test, --conf-file=/etc/holdfast/consul_names/dnsmasq.conf]]
       register: __consul_names_bundle
 
-    - name: Run the forwarder
+    - name: Start or restart the forwarder
       holdfast.platform.member:
         service: consul_names
         units: ["{{ __consul_names_unit }}", "{{ __consul_names_watch }}"]

@@ -1,5 +1,5 @@
 ---
-- name: Resolve the name of Consul's servers
+- name: Resolve the DNS name of the Consul servers
   holdfast.platform.consul_resolver:
     address: "{{ consul_names_address }}"
     state: verified

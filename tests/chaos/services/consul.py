@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Consul: its client, who leads, what in sync means, and which keys each server has."""
+"""Consul adapter for the chaos tests: the client, the leader, the in-sync check, and the keys on each server."""
 
 from __future__ import annotations
 
@@ -17,9 +17,9 @@ from tests.chaos.judge import Limits
 from tests.chaos.services import Service
 from tests.lab.machine import LabError
 
-#: What Holdfast promises when a zone is lost.
+#: The limits that Holdfast guarantees for a zone loss.
 ZONE = Limits(gap=5.0)
-#: Asks a server about itself. Standard input: the path, and the token.
+#: Queries the local server. Standard input: the API path and the token.
 ASK = """
 import json, ssl, sys, urllib.request
 path, token = json.load(sys.stdin)
@@ -30,7 +30,7 @@ print(urllib.request.urlopen(request, timeout=5, context=tls).read().decode())
 
 
 class Consul(Service):
-    """One cluster, a server in each zone."""
+    """One cluster, with a server in each zone."""
 
     name = "consul"
     client = Path(__file__).with_name("consul_client.py")
@@ -48,11 +48,11 @@ class Consul(Service):
         return self.lab.secret("consul/management")
 
     def api(self, host: str, path: str) -> Any:
-        """What a server answers its administrator; None when it does not, or has no such thing."""
-        ask = f"python3 -c {shlex.quote(ASK)} 2>/dev/null"
-        return json.loads(self.lab.run(host, ask, json.dumps([path, self._token]), check=False) or "null")
+        """Query a server with the management token. Return None if it is unreachable or the object does not exist."""
+        command = f"python3 -c {shlex.quote(ASK)} 2>/dev/null"
+        return json.loads(self.lab.run(host, command, json.dumps([path, self._token]), check=False) or "null")
 
-    def prepare(self, host: str, run: str) -> Mapping[str, Any]:  # noqa: ARG002 - Python is all that it needs
+    def prepare(self, host: str, run: str) -> Mapping[str, Any]:  # noqa: ARG002 - the client needs only Python
         return {
             "hosts": [self.lab.address(member) for member in self.members],
             "port": 8501,
@@ -65,23 +65,23 @@ class Consul(Service):
     def leader(self) -> str:
         for host in self.members:
             address = str(self.api(host, "status/leader") or "").partition(":")[0]
-            if named := [member for member in self.members if self.lab.address(member) == address]:
-                return named[0]
-        raise LabError("no server says who leads")
+            if matching := [member for member in self.members if self.lab.address(member) == address]:
+                return matching[0]
+        raise LabError("no server reports a leader")
 
     def trouble(self) -> str:
         for host in self.members:
             if not self.api(host, "status/leader"):
-                return f"{host} hears no leader"
+                return f"{host} has no leader"
         servers = (self.api(self.members[0], "operator/autopilot/health") or {}).get("Servers") or ()
-        fit = {server["Name"] for server in servers if server["Healthy"] and server["Voter"]}
-        lame = [host for host in self.members if host not in fit]
-        return f"{', '.join(lame)} has no vote, or trails the leader" if lame else ""
+        healthy = {server["Name"] for server in servers if server["Healthy"] and server["Voter"]}
+        unhealthy = [host for host in self.members if host not in healthy]
+        return f"{', '.join(unhealthy)} is not a voter, or lags behind the leader" if unhealthy else ""
 
     def present(self, run: str) -> Mapping[str, Sequence[int]]:
-        """What each server has itself, whoever leads."""
+        """Return the numbers that each server stores locally. Stale reads bypass the leader."""
         keys = {host: self.api(host, f"kv/chaos/{run}/?keys&stale") or () for host in self.members}
-        return {host: [int(key.rpartition("/")[2]) for key in found] for host, found in keys.items()}
+        return {host: [int(key.rpartition("/")[2]) for key in names] for host, names in keys.items()}
 
 
 class ControllerRestart(faults.ControllerRestart):

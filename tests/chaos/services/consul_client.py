@@ -1,9 +1,9 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What writes to Consul: a key for each number, through any server that hears a leader, with the standard library.
+"""Consul write client. It writes one key per number through any server that has a leader, using the standard library.
 
-Runs on a host of the site, beside tests/chaos/writer.py; what it is told comes from services/consul.py.
+Runs on a host of the site, next to tests/chaos/writer.py. Its settings come from services/consul.py.
 """
 
 from __future__ import annotations
@@ -13,12 +13,12 @@ import random
 import ssl
 from typing import Any
 
-#: What a server says that has not done it: nobody leads, or it takes no such token.
+#: Errors that guarantee that a write was not applied: there is no leader, or the token was rejected.
 REFUSALS = ("No cluster leader", "ACL not found", "Permission denied")
 
 
 class RefusedError(Exception):
-    """The server answered that it does not do it."""
+    """The server rejected the request."""
 
 
 class Client:
@@ -35,31 +35,31 @@ class Client:
             try:
                 if self.call("GET", "/v1/status/leader") != '""':
                     return
-                reasons.append(f"{host} hears no leader")
+                reasons.append(f"{host} has no leader")
             except (OSError, http.client.HTTPException, RefusedError) as error:
                 reasons.append(f"{host}: {error}")
             self.close()
         raise OSError("; ".join(reasons))
 
     def call(self, method: str, path: str, body: str | None = None) -> str:
-        """The answer to one request. Raises RefusedError when it is an error."""
+        """Send one request and return the response body. Raises RefusedError for an error status."""
         self.connection.request(method, path, body, {"X-Consul-Token": self.settings["token"]})
-        answer = self.connection.getresponse()
-        said = answer.read().decode(errors="replace").strip()
-        if answer.status != http.client.OK:
-            raise RefusedError(said)
-        return said
+        response = self.connection.getresponse()
+        content = response.read().decode(errors="replace").strip()
+        if response.status != http.client.OK:
+            raise RefusedError(content)
+        return content
 
     def write(self, number: int) -> None:
-        """Write one number; returns when Consul has acknowledged it. A key that is there already is an error."""
-        said = self.call("PUT", f"/v1/kv/chaos/{self.settings['run']}/{number}?cas=0", str(number))
-        if said != "true":
-            raise OSError(f"number {number} is there already: {said}")
+        """Write one number, and return when Consul has acknowledged it. An existing key is an error."""
+        content = self.call("PUT", f"/v1/kv/chaos/{self.settings['run']}/{number}?cas=0", str(number))
+        if content != "true":
+            raise OSError(f"number {number} already exists: {content}")
 
     def refused(self, error: Exception) -> bool:
-        """Whether the key has certainly not been written."""
+        """Return whether the error guarantees that the key was not written."""
         return isinstance(error, RefusedError) and any(reason in str(error) for reason in REFUSALS)
 
     def close(self) -> None:
-        """End the connection."""
+        """Close the connection."""
         self.connection.close()

@@ -1,14 +1,14 @@
 ---
-# All declared servers have answered, and none of them knows of a cluster.
-- name: Make sure that all servers take part
+# All declared servers have responded, and none of them belongs to a cluster.
+- name: Require all servers to be in this run
   ansible.builtin.assert:
     that: __consul_names | difference(ansible_play_hosts) | length == 0
     fail_msg: >-
-      no Consul server has data, and {{ __consul_names | difference(ansible_play_hosts) | join(', ') }} does not take part in this run.
-      A new cluster is formed by all its members in one run (without --limit)
+      no Consul server has data, and {{ __consul_names | difference(ansible_play_hosts) | join(', ') }} is not part of this run.
+      Bootstrapping a new cluster needs all servers in one run (without --limit)
     quiet: true
 
-- name: Make sure that no older cluster can be had back
+- name: Refuse to bootstrap if backups of a previous cluster exist
   holdfast.platform.restic:
     settings: "{{ __consul_backup }}/settings.json"
     state: vacant
@@ -16,14 +16,14 @@
   when: __consul_backups
   run_once: true
 
-- name: Begin together
+- name: Start all servers in bootstrap mode
   holdfast.platform.consul_member:
     state: formed
     name: "{{ inventory_hostname }}"
   module_defaults:
     holdfast.platform.consul_member: "{{ __consul_access }}"
 
-- name: Bring the new cluster to what is declared
+- name: Apply the declared state to the new cluster
   holdfast.platform.consul_state:
   module_defaults:
     holdfast.platform.consul_state: "{{ __consul_state }}"
