@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A client from outside, who asks any host of Kong for a name, and servers behind each host."""
+"""An external client for the Kong hosts, and test backends on each host."""
 
 from __future__ import annotations
 
@@ -26,7 +26,7 @@ from tests.runs import good, unchanged
 from tests.waiting import eventually
 
 PORTS = (8098, 8099)
-#: Answers with its port, and with what it was asked.
+#: Responds with its port and the request's path and headers.
 SERVER = """
 import http.server, json, sys
 class Server(http.server.BaseHTTPRequestHandler):
@@ -44,7 +44,7 @@ class Server(http.server.BaseHTTPRequestHandler):
     do_POST = do_GET
 http.server.ThreadingHTTPServer(("127.0.0.1", int(sys.argv[1])), Server).serve_forever()
 """
-#: Asks the Admin API with the member's certificate.
+#: Calls the Admin API with the member's certificate.
 ADMIN = """
 import json, ssl, sys, urllib.request
 method, url, body = json.load(sys.stdin)
@@ -59,45 +59,45 @@ print(urllib.request.urlopen(request, context=tls, timeout=30).read().decode() o
 
 @dataclass(frozen=True)
 class Answer:
-    """What a request came to."""
+    """An HTTP response."""
 
     status: int
     body: str
 
     @property
     def asked(self) -> dict[str, str]:
-        """What the server behind was asked."""
-        found: dict[str, str] = json.loads(self.body)
-        return found
+        """The request as the backend received it."""
+        request: dict[str, str] = json.loads(self.body)
+        return request
 
 
 @dataclass(frozen=True)
 class Gate:
-    """The hosts of Kong, asked from this machine."""
+    """A client for the Kong hosts that runs on the test machine."""
 
     lab: RunningLab
     hosts: list[str]
     trust: ssl.SSLContext = field(repr=False)
 
     def get(self, host: str, name: str, path: str = "/", headers: Mapping[str, str] | None = None) -> Answer:
-        """Ask one host for a path of a name."""
+        """Request a path of a virtual host from one Kong host."""
         server = f"{name}.gate.internal"
         plain = socket.create_connection((self.lab.address(host), 8443), timeout=10)
         connection = http.client.HTTPConnection(server)
         connection.sock = self.trust.wrap_socket(plain, server_hostname=server)
         try:
             connection.request("GET", path, headers={"Host": server, **(headers or {})})
-            answer = connection.getresponse()
-            return Answer(answer.status, answer.read().decode())
+            response = connection.getresponse()
+            return Answer(response.status, response.read().decode())
         finally:
             connection.close()
 
     def office(self, host: str, path: str = "/", key: str = "") -> Answer:
-        """Ask for what stands behind the name `office`, with a key."""
+        """Request a path of the `office` service, with an optional API key."""
         return self.get(host, "office", path, {"apikey": key} if key else {})
 
     def anywhere(self, key: str) -> int:
-        """Ask as a browser does, which takes the next address of the name when a connection breaks before an answer."""
+        """Send a request like a browser: try the next address if the connection fails before a response."""
         for host in random.sample(self.hosts, len(self.hosts)):
             try:
                 return self.office(host, "/", key).status
@@ -106,36 +106,38 @@ class Gate:
         return 0
 
     def key(self, consumer: str = "office") -> str:
-        """The key of a consumer, as its program would read it."""
+        """Return a consumer's API key, as its application would read it."""
         return self.lab.credential(f"kong/{consumer}")[1]
 
     def admin(self, host: str, path: str, body: Any = None, method: str = "") -> Any:
-        """What Kong tells root of its host, who may change something."""
-        asked = [method or ("GET" if body is None else "POST"), f"https://127.0.0.1:8444{path}", body]
-        return json.loads(self.lab.run(host, f"python3 -c '{ADMIN}'", json.dumps(asked)))
+        """Call the Admin API of a host as root."""
+        request = [method or ("GET" if body is None else "POST"), f"https://127.0.0.1:8444{path}", body]
+        return json.loads(self.lab.run(host, f"python3 -c '{ADMIN}'", json.dumps(request)))
 
     def loaded(self) -> set[str]:
-        """The sums of what the members have loaded."""
+        """Return the hashes of the configurations that the members have loaded."""
         return {str(self.admin(host, "/status")["configuration_hash"]) for host in self.hosts}
 
     def play(self, name: str, *options: str) -> subprocess.CompletedProcess[str]:
-        """Run one of the site's playbooks, for Kong alone."""
+        """Run one of the site's playbooks for Kong only."""
         return self.lab.play(ROOT / "playbooks" / f"{name}.yml", "--tags", "kong", *options)
 
 
 @pytest.fixture(scope="session")
 def gate(lab: RunningLab) -> Iterator[Gate]:
-    """The hosts of Kong, with two servers behind each."""
+    """The Kong hosts, each with two backends."""
     hosts = lab.group("kong")
-    made = Gate(lab, hosts, ssl.create_default_context(cadata=lab.run(hosts[0], "cat /etc/holdfast/ca.crt")))
+    gateway = Gate(lab, hosts, ssl.create_default_context(cadata=lab.run(hosts[0], "cat /etc/holdfast/ca.crt")))
     for host in hosts:
         lab.run(host, "cat >/run/behind.py", SERVER)
         for port in PORTS:
             lab.run(host, f"systemd-run -q --unit=test-{port} python3 /run/behind.py {port}")
-    key = made.key()
-    eventually(lambda: {made.office(host, "/", key).status for host in hosts} == {200}, 30, "Kong finds its servers")
+    key = gateway.key()
+    eventually(
+        lambda: {gateway.office(host, "/", key).status for host in hosts} == {200}, 30, "the backends are healthy"
+    )
     try:
-        yield made
+        yield gateway
     finally:
         for host in hosts:
             lab.run(host, "systemctl stop 'test-80*'; rm -f /run/behind.py")
@@ -158,28 +160,27 @@ def deck_file_is_served(gate: Gate, directory: Path) -> None:
     """Add a decK file and remove it again. Its route is never served without a key."""
     (directory / "kong.yml").write_text(DECK, encoding="utf-8")
     variables = {"kong_deck_files": [str(directory / "kong.yml")], "kong_deck_env": {"DECK_KEY": "Key-Of-The-File"}}
-    with asked(gate.hosts, lambda where: gate.office(where, "/brought").status) as found:
+    with asked(gate.hosts, lambda member: gate.office(member, "/brought").status) as statuses:
         assert "Key-Of-The-File" not in good(gate.play("site", "--diff", "-e", json.dumps(variables)))
         assert gate.office(gate.hosts[0], "/brought/x", "Key-Of-The-File").asked["path"] == "/x"
         unchanged(gate.play("site", "-e", json.dumps(variables)))
         good(gate.play("site"))
-    assert set(found) == {401}, found
+    assert set(statuses) == {401}, statuses
     assert gate.office(gate.hosts[0], "/brought/x", "Key-Of-The-File").status == 401
 
 
 def rotated(gate: Gate, *options: str) -> None:
-    """Replace a key while programs ask with the one that they would read just then."""
-    old, used = gate.key(), [gate.key()]
-    with asked(
-        gate.hosts * 3, lambda where: gate.office(where, "/", used[-1]).status
-    ) as found:  # 200 a second, where the machine has nothing else to do
+    """Rotate an API key while clients send requests with the key that is current at the time."""
+    old_key, keys = gate.key(), [gate.key()]
+    # 200 requests per second on an idle machine.
+    with asked(gate.hosts * 3, lambda member: gate.office(member, "/", keys[-1]).status) as statuses:
         run = threading.Thread(target=lambda: good(gate.lab.make("rotate", "SECRET=kong/office", *options)))
         run.start()
         while run.is_alive():
-            used.append(gate.key())
+            keys.append(gate.key())
             time.sleep(1)
         run.join()
-        used.append(gate.key())
-    assert used[-1] != old
-    assert set(found) == {200}, found
-    assert {gate.office(host, "/", old).status for host in gate.hosts} == {401}
+        keys.append(gate.key())
+    assert keys[-1] != old_key
+    assert set(statuses) == {200}, statuses
+    assert {gate.office(host, "/", old_key).status for host in gate.hosts} == {401}

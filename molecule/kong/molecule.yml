@@ -1,5 +1,5 @@
 ---
-# Kong in three zones, with services behind it. Its site is inventories/kong.
+# Kong in three zones, with backend services. The inventory is inventories/kong.
 scenario:
   name: kong
 ansible:

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The clients and servers of the scenario `kong`, and ways to the database behind it."""
+"""The clients and backends of the `kong` scenario, plus access to Kong's database."""
 
 from __future__ import annotations
 
@@ -21,37 +21,37 @@ __all__ = ["Gate", "everywhere"]
 
 @dataclass(frozen=True)
 class Database:
-    """The cluster where Kong keeps what it serves."""
+    """The PostgreSQL cluster that stores Kong's configuration."""
 
     lab: RunningLab
     hosts: list[str]
 
     def leader(self) -> str:
-        """The member that takes writes."""
-        said = self.lab.run(self.hosts[0], "patronictl -c /etc/patroni/config.yml list -f json")
-        return str(next(one["Member"] for one in json.loads(said) if one["Role"] == "Leader"))
+        """Return the current leader."""
+        output = self.lab.run(self.hosts[0], "patronictl -c /etc/patroni/config.yml list -f json")
+        return str(next(member["Member"] for member in json.loads(output) if member["Role"] == "Leader"))
 
     def ask(self, query: str, database: str = "kong") -> str:
-        """What the leader answers, without headings."""
+        """Run a query on the leader and return its output without headers."""
         command = f"cd /tmp; sudo -u postgres psql -XAtq -v ON_ERROR_STOP=1 {database}"
         return self.lab.run(self.leader(), command, query).strip()
 
     def schema(self, host: str) -> dict[str, Any]:
-        """How Kong finds its schema."""
-        said = self.lab.run(host, "kong migrations status -c /etc/kong/kong.conf")
-        found: dict[str, Any] = json.loads(said.strip().splitlines()[-1])
-        return found
+        """Return the output of `kong migrations status` on a host."""
+        output = self.lab.run(host, "kong migrations status -c /etc/kong/kong.conf")
+        status: dict[str, Any] = json.loads(output.strip().splitlines()[-1])
+        return status
 
 
 @pytest.fixture(scope="session")
 def gate(everywhere: Gate) -> Gate:  # noqa: F811 - the fixture
-    """The hosts of Kong that have a database."""
+    """The Kong hosts that use a database."""
     return replace(everywhere, hosts=everywhere.lab.group("kong_database"))
 
 
 @pytest.fixture(scope="session")
 def front(everywhere: Gate) -> Gate:  # noqa: F811 - the fixture
-    """Those that have none."""
+    """The Kong hosts without a database."""
     return replace(everywhere, hosts=[host for host in everywhere.hosts if host.startswith("front")])
 
 
@@ -62,6 +62,6 @@ def database(lab: RunningLab) -> Database:
 
 
 def run(gate: Gate, name: str, *options: str) -> subprocess.CompletedProcess[str]:
-    """Run one of the site's playbooks for Kong and its way to the database."""
+    """Run one of the site's playbooks for Kong and its database proxy."""
     services = "kong" if name == "upgrade" else "kong,kong_database"
     return gate.lab.play(ROOT / "playbooks" / f"{name}.yml", "--tags", services, *options)

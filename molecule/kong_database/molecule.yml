@@ -1,5 +1,5 @@
 ---
-# Kong with the site's own PostgreSQL behind it. Its site is inventories/kong_database.
+# Kong backed by the site's PostgreSQL. The inventory is inventories/kong_database.
 scenario:
   name: kong_database
 ansible:

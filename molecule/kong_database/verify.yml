@@ -1,4 +1,4 @@
 ---
-# Kong's own `verify` is one of the tests: it is right to complain as long as nobody has started the servers behind.
-- name: Look from outside
+# Kong's verify playbook runs as one of the tests, because it correctly fails until the test backends are started.
+- name: Run the Testinfra tests
   ansible.builtin.import_playbook: ../shared/testinfra.yml

@@ -1,3 +1,3 @@
 ---
-- name: The site
+- name: Converge the site
   ansible.builtin.import_playbook: ../../playbooks/site.yml

@@ -1,5 +1,5 @@
 ---
-# Kong's hybrid mode, and the life cycle of each entity type. The scenario `kong_database` covers the rest of this site.
+# Kong's hybrid mode, and the lifecycle of each entity type. The `kong_database` scenario covers the rest of this site.
 scenario:
   name: kong_hybrid
   test_sequence: [create, prepare, converge, side_effect, destroy]

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A client from outside, who asks any host of nginx for a name."""
+"""An external client for the nginx hosts."""
 
 from __future__ import annotations
 
@@ -53,7 +53,7 @@ for listener in sys.argv[1:] or ["127.0.0.1:8098", "127.0.0.1:8099"]:
 
 @dataclass(frozen=True)
 class Answer:
-    """What a request came to."""
+    """An HTTP response."""
 
     status: int
     headers: dict[str, str]
@@ -61,13 +61,13 @@ class Answer:
 
     @property
     def echo(self) -> dict[str, str]:
-        """What the server behind was asked."""
+        """The request as the backend received it."""
         return {name.lower(): value for name, value in json.loads(self.body).items()}
 
 
 @dataclass(frozen=True)
 class Edge:
-    """The hosts of nginx, asked from this machine."""
+    """A client for the nginx hosts that runs on the test machine."""
 
     lab: RunningLab
     hosts: list[str]
@@ -77,7 +77,7 @@ class Edge:
     def get(
         self, host: str, name: str, path: str, login: tuple[str, str] | None = None, body: bytes = b"", **more: str
     ) -> Answer:
-        """Request a path of a site from one host; with a body it is a POST. more: request headers."""
+        """Request a path of a site from one host, with POST if there is a body. Keyword arguments are headers."""
         server = f"{name}.{self.domain}"
         headers = {"Host": server, **more}
         if login:
@@ -87,8 +87,8 @@ class Edge:
         connection.sock = self.trust.wrap_socket(plain, server_hostname=server)
         try:
             connection.request("POST" if body else "GET", path, body or None, headers)
-            answer = connection.getresponse()
-            return Answer(answer.status, {k.lower(): v for k, v in answer.getheaders()}, answer.read().decode())
+            response = connection.getresponse()
+            return Answer(response.status, {k.lower(): v for k, v in response.getheaders()}, response.read().decode())
         finally:
             connection.close()
 
@@ -100,7 +100,7 @@ class Edge:
 
 @pytest.fixture(scope="session")
 def edge(lab: RunningLab) -> Edge:
-    """The hosts of nginx."""
+    """The nginx hosts."""
     hosts = lab.group("nginx")
     trust = ssl.create_default_context(cadata=lab.run(hosts[0], "cat /etc/holdfast/ca.crt"))
     return Edge(lab, hosts, str(lab.evaluated("site_domain")), trust)
@@ -108,7 +108,7 @@ def edge(lab: RunningLab) -> Edge:
 
 @pytest.fixture(scope="session")
 def office(edge: Edge) -> Iterator[Edge]:
-    """The same, with something behind the site `office`."""
+    """The nginx hosts, with files and backends for the `office` site."""
     for host in edge.hosts:
         edge.lab.run(host, "mkdir -p /srv/office && cd /srv/office && echo start >index.html && echo 'x = 1' >a.js")
         edge.lab.run(host, "cat >/run/echo.py && systemd-run -q --unit=test-echo python3 /run/echo.py", ECHO)

@@ -1,5 +1,5 @@
 ---
-# nginx in three zones, and services behind it. Its site is inventories/edge.
+# nginx in three zones, with backend services. The inventory is inventories/edge.
 scenario:
   name: nginx
 ansible:

@@ -1,6 +1,6 @@
 ---
-- name: What the services say themselves
+- name: Verify the site
   ansible.builtin.import_playbook: ../../playbooks/verify.yml
 
-- name: Look from outside
+- name: Run the Testinfra tests
   ansible.builtin.import_playbook: ../shared/testinfra.yml

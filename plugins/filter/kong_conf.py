@@ -1,17 +1,17 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Write kong.conf."""
+"""Render kong.conf."""
 
 from __future__ import annotations
 
 DOCUMENTATION = r"""
 name: kong_conf
-short_description: Settings in the syntax of kong.conf
+short_description: Render settings in kong.conf syntax
 version_added: 0.2.0
 author: [Holdfast founders (@holdfast)]
 description:
-  - Writes booleans as C(on) and C(off), and a value of several lines as one line.
+  - Writes booleans as C(on) and C(off), and joins a multiline value into one line.
   - Joins a list with commas, or with spaces for an injected nginx directive (C(nginx_*)).
   - Parses C(trusted_ips) as addresses, networks and ranges.
 options:
@@ -45,11 +45,11 @@ from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems i
 
 
 def kong_conf(settings: Mapping[Any, Any]) -> str:
-    """Return the lines. Raises AnsibleFilterError, without the value: it may be a password."""
+    """Render the settings. Raises AnsibleFilterError without the value, which may be a password."""
     lines = []
     for name, value in sorted((str(name), value) for name, value in settings.items()):
         if not re.fullmatch(r"\w+", name):
-            raise AnsibleFilterError(f"kong_settings.{name}: not the name of a setting; use letters, digits and _")
+            raise AnsibleFilterError(f"kong_settings.{name}: invalid setting name; use letters, digits and _")
         items = _trusted(value) if name == "trusted_ips" else value if isinstance(value, (list, tuple)) else [value]
         text = (" " if name.startswith("nginx_") else ",").join(_scalar(name, item) for item in items)
         lines.append(f"{name} = {text}".rstrip())
@@ -59,23 +59,23 @@ def kong_conf(settings: Mapping[Any, Any]) -> str:
 def _trusted(value: Any) -> list[str]:
     items = listed(value)
     try:
-        found = networks([one for one in items if one != "unix:"], "trusted_ips")
+        cidrs = networks([item for item in items if item != "unix:"], "trusted_ips")
     except InvalidError as error:
         raise AnsibleFilterError(str(error)) from None
-    return found + (["unix:"] if "unix:" in items else [])
+    return cidrs + (["unix:"] if "unix:" in items else [])
 
 
 def _scalar(name: str, value: Any) -> str:
     if isinstance(value, (Mapping, list, tuple)):
-        raise AnsibleFilterError(f"kong_settings.{name}: kong.conf has no nested values; write one value or a list")
+        raise AnsibleFilterError(f"kong_settings.{name}: kong.conf has no nested values; use a single value or a list")
     if isinstance(value, bool):
         return "on" if value else "off"
     return re.sub(r"\s*[\r\n]\s*", " ", "" if value is None else str(value)).replace("#", "\\#")
 
 
 class FilterModule:
-    """Ansible's way to find the filter."""
+    """The filter plugin."""
 
     def filters(self) -> dict[str, Callable[..., Any]]:
-        """Name the filter."""
+        """Return the filters by name."""
         return {"kong_conf": kong_conf}

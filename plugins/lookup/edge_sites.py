@@ -1,21 +1,21 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Look up who answers behind the paths of a proxy."""
+"""Look up the backends of a reverse proxy's paths."""
 
 from __future__ import annotations
 
 DOCUMENTATION = r"""
 name: edge_sites
-short_description: The sites that a proxy serves, with the servers behind their paths
+short_description: Resolve the sites of a reverse proxy and their backends
 version_added: 0.2.0
 author: [Holdfast founders (@holdfast)]
 description:
-  - Checks what the variable C(nginx_sites) declares, and finds the members of the services that it names in the
-    catalogue and the inventory.
+  - Validates C(nginx_sites), and looks up the members of the referenced services in the service catalog and the
+    inventory.
 options:
   _terms:
-    description: The variable's value.
+    description: The value of C(nginx_sites).
     type: list
     elements: dict
     required: true
@@ -41,7 +41,7 @@ options:
 """
 
 EXAMPLES = r"""
-- name: Show who answers
+- name: Show the backends of a site
   ansible.builtin.debug:
     msg: "{{ lookup('holdfast.platform.edge_sites', {'shop': {'paths': {'/': {'service': 'shop'}}}}) }}"
 """
@@ -53,7 +53,7 @@ _raw:
       with C(servers), C(scheme), C(server_name), and C(dynamic) if its name is resolved per request.
     - The item, each site and each path have C(headers), C(request_headers) (pairs of name and quoted value) and
       C(directives) (lines). A path also has its declared keys, C(location) and C(upstream).
-    - The item also has C(trusted_proxies), C(resolvers), C(dns_names) (backend names that O(resolver) decides on) and
+    - The item also has C(trusted_proxies), C(resolvers), C(dns_names) (backend names that depend on O(resolver)) and
       C(secret) (whether a request header looks like a credential).
   type: list
   elements: dict
@@ -75,7 +75,7 @@ class LookupModule(LookupBase):
     """`lookup('holdfast.platform.edge_sites', nginx_sites)`."""
 
     def run(self, terms: list[Any], variables: dict[str, Any] | None = None, **kwargs: Any) -> list[dict[str, Any]]:
-        """Return a list that holds the sites and their upstreams."""
+        """Return a one-item list with the sites and their upstreams."""
         self.set_options(var_options=variables, direct=kwargs)
         settings = Settings(
             headers=self.get_option("headers") or {},

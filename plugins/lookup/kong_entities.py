@@ -1,26 +1,26 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Make Kong's configuration of what a site declares."""
+"""Build Kong's declarative configuration from the inventory."""
 
 from __future__ import annotations
 
 DOCUMENTATION = r"""
 name: kong_entities
-short_description: What Kong serves, as one configuration in its own format
+short_description: Build Kong's declarative configuration
 version_added: 0.1.0
 author: [Holdfast founders (@holdfast)]
 description:
-  - Checks what the variables C(kong_services), C(kong_consumers), C(kong_certificates) and C(kong_plugins) declare,
-    finds the members of the services that they name, and the values of the secrets that count now.
+  - Validates C(kong_services), C(kong_consumers), C(kong_certificates) and C(kong_plugins). Looks up the members of
+    the referenced services and the currently valid values of the referenced secrets.
 options:
   _terms:
-    description: A mapping of these variables' names to their values, and C(roots), the site's own authorities in PEM.
+    description: A mapping of these variables to their values, plus C(roots), the site's CA certificates in PEM format.
     type: list
     elements: dict
     required: true
   deck:
-    description: decK files to add, as P(holdfast.platform.documents#lookup) returns them.
+    description: The decK files to merge, as returned by P(holdfast.platform.documents#lookup).
     type: list
     elements: dict
     default: []
@@ -31,7 +31,7 @@ options:
 """
 
 EXAMPLES = r"""
-- name: Show what Kong would get, without credentials
+- name: Show Kong's configuration without credentials
   ansible.builtin.debug:
     msg: "{{ lookup('holdfast.platform.kong_entities', declared).shown }}"
   vars:
@@ -46,8 +46,8 @@ EXAMPLES = r"""
 RETURN = r"""
 _raw:
   description:
-    - One item with C(text), the configuration, C(shown), the same without credentials, and C(names), which the
-      site's certificate has to have.
+    - One item with C(text) (the configuration), C(shown) (the configuration with credentials redacted) and C(names)
+      (the DNS names that the certificate from the site CA must include).
   type: list
   elements: dict
 """
@@ -66,12 +66,14 @@ class LookupModule(LookupBase):
     """`lookup('holdfast.platform.kong_entities', {kong_services: ..., ...})`."""
 
     def run(self, terms: list[Any], variables: dict[str, Any] | None = None, **kwargs: Any) -> list[dict[str, Any]]:
-        """Return a list that holds the configuration."""
+        """Return a one-item list with the configuration."""
         self.set_options(var_options=variables, direct=kwargs)
-        given = dict(terms[0])
-        roots = str(given.pop("roots"))
-        with reader(variables or {}, self._templar, self._loader) as read:
-            entities = kong.configuration(given, Known.of(Inventory(variables or {}, self._templar)), read, roots)
+        declared = dict(terms[0])
+        roots = str(declared.pop("roots"))
+        with reader(variables or {}, self._templar, self._loader) as read_secret:
+            entities = kong.configuration(
+                declared, Known.of(Inventory(variables or {}, self._templar)), read_secret, roots
+            )
         entities = deck.merged(entities, self.get_option("deck"), self.get_option("deck_env"))
         return [
             {

@@ -7,12 +7,12 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 name: vrrp_instances
-short_description: The virtual IPs of a host, with their peers and health checks
+short_description: List the virtual IPs of a host with their peers and health checks
 version_added: 0.2.0
 author: [Holdfast founders (@holdfast)]
 description:
-  - Checks the variables of the role C(keepalived). Hosts that declare the same address are peers.
-  - Fails when two addresses have the same router id, or one address has two.
+  - Validates the variables of the C(keepalived) role. Hosts that declare the same address are peers.
+  - Fails if two addresses have the same router ID, or one address has two router IDs.
 options:
   _terms:
     description: A mapping of the role's variables on this host, without the prefix C(keepalived_).
@@ -55,18 +55,18 @@ class LookupModule(LookupBase):
     def run(self, terms: list[Any], variables: dict[str, Any] | None = None, **kwargs: Any) -> list[dict[str, Any]]:
         """Return the instances of the current host."""
         self.set_options(var_options=variables, direct=kwargs)
-        known, own = variables or {}, terms[0]
-        host = str(known["inventory_hostname"])
+        task_vars, local_settings = variables or {}, terms[0]
+        host = str(task_vars["inventory_hostname"])
         try:
-            inventory = Inventory(known, self._templar)
+            inventory = Inventory(task_vars, self._templar)
             members = inventory.hosts("keepalived", catalogue.load(check=False))
             settings: dict[str, Any] = {member["name"]: {} for member in members}
             for key, default in vrrp.ELECTION.items():
                 values = inventory.settings(settings, f"keepalived_{key}")
-                # A value that is not from the inventory is the role's default or a play variable: all hosts have it.
-                fallback = default if host in values else own[key]
-                for name, of_host in settings.items():
-                    of_host[key] = values.get(name, fallback)
-            return vrrp.instances(host, members, settings | {host: own})
+                # A value from outside the inventory is a role default or a play variable, so it applies to all hosts.
+                fallback = default if host in values else local_settings[key]
+                for name, host_settings in settings.items():
+                    host_settings[key] = values.get(name, fallback)
+            return vrrp.instances(host, members, settings | {host: local_settings})
         except InvalidError as error:
             raise AnsibleError(str(error)) from error

@@ -7,52 +7,52 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: kong_config
-short_description: Let Kong serve what a file declares
+short_description: Apply a declarative configuration to Kong
 version_added: 0.1.0
 author:
   - Holdfast founders (@holdfast)
 description:
-  - Compares the sum of the file with that of what Kong has loaded, and gives it the file when they differ. Kong takes
-    it as a whole or not at all, without a restart.
-  - Where Kong has a database, one member is enough for all. Entities are compared one by one. What was declared before
-    and is not any more is deleted; what people made by hand stays, and is named in a warning.
-  - An entity that is no longer declared stays, with a warning, while entities made by hand depend on it.
+  - In DB-less mode, compares the hash of the file with the hash of the loaded configuration, and loads the file if they
+    differ. Kong applies it atomically, without a restart.
+  - With a database, running the module on one member updates all members. Entities are compared individually. Entities
+    that are no longer declared are deleted. Manually created entities are kept and listed in a warning.
+  - An entity that is no longer declared is kept, with a warning, while manually created entities depend on it.
   - A route is served only after its plugins are in effect, and is disabled before they are deleted.
-  - Kong's Admin API lets in who shows a certificate of the site.
+  - Kong's Admin API requires a client certificate from the site CA.
 attributes:
   check_mode:
     support: full
-    description: Says whether Kong would get another configuration. Works before Kong is there, too.
+    description: Reports whether the configuration would change. Also works before Kong is installed.
   diff_mode:
     support: none
-    description: The file has one, in the bundle that writes it.
+    description: The bundle that writes the file shows the diff.
 options:
   path:
-    description: The file with the configuration, in Kong's declarative format as JSON.
+    description: Path of the configuration file, in Kong's declarative JSON format.
     type: path
     required: true
   state:
     description:
-      - V(present) gives it to Kong.
-      - V(verified) fails unless Kong has it, and each upstream has a target that serves.
+      - V(present) applies the configuration.
+      - V(verified) fails unless Kong runs this configuration and every upstream has a healthy target.
     type: str
     choices: [present, verified]
     default: present
   database:
-    description: Whether Kong has a database.
+    description: Whether Kong uses a database.
     type: bool
     default: false
   role:
     description:
-      - What Kong is to others, in its own words.
-      - A V(control_plane) answers no requests, and tells data planes what to serve.
-      - A V(data_plane) is told by others. Nothing is given to it; the call waits until it has what the file declares.
-        O(url) is that of its status API.
+      - The value of Kong's C(role) setting.
+      - A V(control_plane) proxies no requests. It pushes the configuration to the data planes.
+      - A V(data_plane) receives its configuration from a control plane. The module changes nothing on it, and waits
+        until it has the declared configuration. O(url) is the URL of its Status API.
     type: str
     choices: [traditional, control_plane, data_plane]
     default: traditional
   changes:
-    description: Whether the file is about to change; for check mode, which leaves it as it is.
+    description: Whether the file would change. Used in check mode, which does not write the file.
     type: bool
     default: false
   url:
@@ -60,26 +60,26 @@ options:
     type: str
     required: true
   ca:
-    description: File of the authorities that its certificate is checked against.
+    description: Path of the CA certificates that verify Kong's certificate.
     type: path
     required: true
   certificate:
-    description: File of the certificate to show.
+    description: Path of the client certificate.
     type: path
     required: true
   key:
-    description: File of its key.
+    description: Path of the client certificate's private key.
     type: path
     required: true
   timeout:
     description:
-      - Seconds for which Kong may be busy or its database away, and for which an upstream may be without a target.
+      - Seconds to wait while Kong is busy, its database is unavailable, or an upstream has no healthy target.
     type: int
     default: 60
 """
 
 EXAMPLES = r"""
-- name: Load what is declared
+- name: Apply the declarative configuration
   holdfast.platform.kong_config:
     path: /etc/kong/declared.json
     url: https://127.0.0.1:8444
@@ -90,23 +90,23 @@ EXAMPLES = r"""
 
 RETURN = r"""
 problems:
-  description: What is wrong, in words.
+  description: A message for each problem found.
   type: list
   elements: str
   returned: with O(state=verified)
 steps:
-  description: What was written and deleted, without credentials; in check mode, what would be.
+  description: The writes and deletions, without credentials. In check mode, the planned ones.
   type: list
   elements: str
   returned: with O(database=true)
   sample: [write service shop]
 others:
-  description: What people made by hand.
+  description: The manually created entities.
   type: list
   elements: str
   returned: with O(database=true)
 kept:
-  description: What is no longer declared, and stays because RV(others) depend on it.
+  description: The entities that are no longer declared, but are kept because RV(others) depend on them.
   type: list
   elements: str
   returned: with O(database=true)
@@ -125,13 +125,13 @@ from ansible_collections.holdfast.platform.plugins.module_utils._kong import api
 
 
 def declared(given: dict[str, Any]) -> bytes:
-    """Return the configuration that this Kong has to have."""
+    """Return the desired configuration of this member."""
     text = Path(given["path"]).read_bytes()
     return led.marked(text) if given["role"] == "control_plane" else text
 
 
 def told(client: Client, text: bytes) -> list[str]:
-    """Say why a data plane does not have what is declared."""
+    """Return why a data plane does not have the declared configuration."""
     try:
         return [reason] if (reason := led.lacks(client, text)) else []
     except (AbsentError, FailedError) as error:
@@ -139,20 +139,20 @@ def told(client: Client, text: bytes) -> list[str]:
 
 
 def judge(client: Client, text: bytes, role: str, *, database: bool) -> list[str]:
-    """Say what is wrong."""
-    other = "Kong serves another configuration than the declared one"
+    """Verify the configuration and the upstreams, and return the problems."""
+    mismatch = "Kong's running configuration differs from the declared one"
     try:
         if role == "data_plane":
             if reasons := told(client, text):
                 return reasons
         elif database:
             if steps := stored.plan(json.loads(text), api.held(client)).steps:
-                return [f"{other}: {', '.join(dict.fromkeys(step.name for step in steps))}"]
+                return [f"{mismatch}: {', '.join(dict.fromkeys(step.name for step in steps))}"]
         elif loaded.read(client) != loaded.sum_of(text):
-            return [other]
-        # A control plane asks no server, and knows of none.
+            return [mismatch]
+        # A control plane runs no health checks, so it does not know the state of the targets.
         return (
-            [f"no server answers for {name}" for name in loaded.unserved(client, text)]
+            [f"no healthy target for upstream {name}" for name in loaded.unserved(client, text)]
             if role != "control_plane"
             else []
         )
@@ -161,7 +161,7 @@ def judge(client: Client, text: bytes, role: str, *, database: bool) -> list[str
 
 
 def present(client: Client, given: dict[str, Any], *, check: bool) -> bool:
-    """Let Kong have the file; whether it had another one. Raises Failed."""
+    """Load the file into a DB-less Kong, and return whether the configuration changed. Raises Failed."""
     if check and given["changes"]:
         return True
     text = Path(given["path"]).read_bytes()
@@ -170,7 +170,7 @@ def present(client: Client, given: dict[str, Any], *, check: bool) -> bool:
         if loaded.read(client, 0 if check else given["timeout"]) == loaded.sum_of(text):
             return False
     except AbsentError as error:
-        if check:  # it is down, and reads the file when it starts
+        if check:  # Kong is down, and reads the file when it starts
             return False
         raise Failed(str(error)) from error
     except FailedError as error:
@@ -181,22 +181,22 @@ def present(client: Client, given: dict[str, Any], *, check: bool) -> bool:
 
 
 def entities(module: AnsibleModule, client: Client) -> None:
-    """Let a Kong with a database have the file, and end. Raises Failed."""
-    given, plan = module.params, stored.Plan([], [], {})
+    """Sync a database-backed Kong to the file, and exit the module. Raises Failed."""
+    params, plan = module.params, stored.Plan([], [], {})
     if not module.check_mode:
-        plan = api.bring(client, declared(given), given["timeout"])
-    elif not given["changes"]:
+        plan = api.bring(client, declared(params), params["timeout"])
+    elif not params["changes"]:
         try:
-            plan = stored.plan(json.loads(declared(given)), api.held(client))
-        except AbsentError:  # it is down, and its database has what it had
+            plan = stored.plan(json.loads(declared(params)), api.held(client))
+        except AbsentError:  # Kong is down, so assume that its database is unchanged
             pass
         except FailedError as error:
             raise Failed(str(error)) from error
     if plan.others:
-        module.warn(f"kong: nobody declares these, and they stay: {', '.join(plan.others)}")
+        module.warn(f"kong: these entities are not declared and were kept: {', '.join(plan.others)}")
     if plan.kept:
         module.warn(f"kong: no longer declared, but kept because undeclared entities need them: {', '.join(plan.kept)}")
-    changed = bool(plan.steps) or (module.check_mode and given["changes"])
+    changed = bool(plan.steps) or (module.check_mode and params["changes"])
     module.exit_json(changed=changed, steps=stored.told(plan.steps), others=plan.others, kept=plan.kept)
 
 
@@ -220,20 +220,22 @@ def main() -> None:
         },
         supports_check_mode=True,
     )
-    given = module.params
-    make = api.Steady if given["database"] else Client
-    client = make([given["url"]], ca_path=given["ca"], client_cert=given["certificate"], client_key=given["key"])
-    role, problems = given["role"], list[str]()
+    params = module.params
+    client_class = api.Steady if params["database"] else Client
+    client = client_class(
+        [params["url"]], ca_path=params["ca"], client_cert=params["certificate"], client_key=params["key"]
+    )
+    role, problems = params["role"], list[str]()
     try:
-        if given["state"] == "present" and role != "data_plane":
-            if given["database"]:
+        if params["state"] == "present" and role != "data_plane":
+            if params["database"]:
                 entities(module, client)
-            module.exit_json(changed=present(client, given, check=module.check_mode))
-        if given["state"] == "verified":
-            text = declared(given)
-            problems = until(lambda: judge(client, text, role, database=given["database"]), given["timeout"], 1)
+            module.exit_json(changed=present(client, params, check=module.check_mode))
+        if params["state"] == "verified":
+            text = declared(params)
+            problems = until(lambda: judge(client, text, role, database=params["database"]), params["timeout"], 1)
         elif not module.check_mode:
-            problems = until(lambda: told(client, declared(given)), given["timeout"], 1)
+            problems = until(lambda: told(client, declared(params)), params["timeout"], 1)
     except (Failed, OSError) as error:
         module.fail_json(msg=f"kong: {error}")
     if problems:

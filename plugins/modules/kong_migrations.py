@@ -7,44 +7,44 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: kong_migrations
-short_description: Bring the schema of Kong's database to the version of this host's Kong
+short_description: Migrate Kong's database schema to the installed Kong version
 version_added: 0.1.0
 author:
   - Holdfast founders (@holdfast)
 description:
-  - Makes the schema in an empty database, and takes the steps that a newer version brings, in Kong's own order.
-  - A step that was killed goes on. Kong itself keeps two hosts from taking it at once.
-  - A database that was empty gets what O(declared) has, so that no member ever serves nothing.
+  - Bootstraps the schema in an empty database, and runs the migrations of a newer version in the order Kong requires.
+  - Resumes a migration that was killed. Kong's own lock prevents two hosts from migrating at the same time.
+  - Imports O(declared) into a newly bootstrapped database, so that no member ever runs with an empty configuration.
 attributes:
   check_mode:
     support: full
-    description: Says which step would come first. Knows of none before Kong is installed and has its configuration.
+    description: Reports the first step that would run. Reports none until Kong is installed and configured.
   diff_mode:
     support: none
-    description: Steps have no diff.
+    description: Migrations have no diff.
 options:
   state:
     description:
-      - V(up) is what members of this version need before they start. Members of the version before go on.
-      - V(finished) is for when all members have this version. Older ones can't use the database any more.
+      - V(up) runs the migrations that members of this version need to start. The previous version keeps working.
+      - Use V(finished) once all members run this version. Older versions can no longer use the database afterwards.
     type: str
     choices: [up, finished]
     default: up
   config:
-    description: Kong's configuration, which says where the database is.
+    description: Path of Kong's configuration file, which has the database connection settings.
     type: path
     default: /etc/kong/kong.conf
   declared:
-    description: A declarative configuration for a database that was empty.
+    description: Path of a declarative configuration to import into a newly bootstrapped database.
     type: path
   timeout:
-    description: Seconds for which somebody else may be at work on it. One that was killed counts for a minute.
+    description: Seconds to wait for another migration. A killed migration holds the lock for one minute.
     type: int
     default: 150
 """
 
 EXAMPLES = r"""
-- name: Prepare the database
+- name: Run the database migrations
   holdfast.platform.kong_migrations:
     declared: /etc/kong/declared/kong.json
   run_once: true
@@ -52,13 +52,13 @@ EXAMPLES = r"""
 
 RETURN = r"""
 steps:
-  description: What was done; in check mode, what would come first.
+  description: The steps that ran. In check mode, the first step that would run.
   type: list
   elements: str
   returned: always
   sample: [bootstrap, import]
 pending:
-  description: Whether something is left for V(finished).
+  description: Whether migrations are pending for V(finished).
   type: bool
   returned: always
 """
@@ -81,28 +81,28 @@ def ask(config: str, command: str) -> Done:
 
 
 def fill(config: str, declared: Path) -> None:
-    """Bring a configuration into a database that holds none. Raises Failed, without credentials."""
-    with tempfile.TemporaryDirectory() as place:  # in its own one Kong goes by the settings that it runs with
+    """Import a configuration into an empty database. Raises Failed, with credentials masked."""
+    with tempfile.TemporaryDirectory() as prefix:  # in its default prefix, Kong would use the running settings
         try:
-            run(["kong", "config", "-c", config, "-p", place, "db_import", str(declared)])
+            run(["kong", "config", "-c", config, "-p", prefix, "db_import", str(declared)])
         except Failed as error:
             raise Failed(mask(str(error), [declared.read_bytes()])) from None
 
 
-def bring(given: dict[str, Any], *, finish: bool) -> tuple[list[str], migrations.Schema]:
-    """Take the steps that are due. Raises Failed."""
-    declared = Path(given["declared"] or "/nowhere")
-    begun = declared.with_name("empty")  # is there until the database is filled, also when this run is killed
+def bring(params: dict[str, Any], *, finish: bool) -> tuple[list[str], migrations.Schema]:
+    """Run the required migrations and the initial import. Raises Failed."""
+    declared = Path(params["declared"] or "/nowhere")
+    import_marker = declared.with_name("empty")  # exists until the import completes, even if this run is killed
 
-    def take(command: str) -> Done:
-        if command == "bootstrap" and given["declared"]:
-            begun.touch()
-        return ask(given["config"], command)
+    def run_step(command: str) -> Done:
+        if command == "bootstrap" and params["declared"]:
+            import_marker.touch()
+        return ask(params["config"], command)
 
-    steps, schema = migrations.bring(take, finish=finish, seconds=given["timeout"])
-    if begun.exists():
-        fill(given["config"], declared)
-        begun.unlink()
+    steps, schema = migrations.bring(run_step, finish=finish, seconds=params["timeout"])
+    if import_marker.exists():
+        fill(params["config"], declared)
+        import_marker.unlink()
         steps.append("import")
     return steps, schema
 
@@ -117,16 +117,16 @@ def main() -> None:
         },
         supports_check_mode=True,
     )
-    given, finish = module.params, module.params["state"] == "finished"
+    params, finish = module.params, module.params["state"] == "finished"
     steps: list[str] = []
     try:
         if module.check_mode:
             schema = migrations.Schema(empty=False)
-            if shutil.which("kong") and Path(given["config"]).exists():
-                schema = migrations.read(ask(given["config"], "status").out)
+            if shutil.which("kong") and Path(params["config"]).exists():
+                schema = migrations.read(ask(params["config"], "status").out)
             steps = [step] if (step := migrations.step(schema, finish=finish)) else []
         else:
-            steps, schema = bring(given, finish=finish)
+            steps, schema = bring(params, finish=finish)
     except Failed as error:
         module.fail_json(msg=f"kong: {error}")
     module.exit_json(changed=bool(steps), steps=steps, pending=schema.pending)

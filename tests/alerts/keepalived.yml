@@ -2,7 +2,7 @@
 rule_files: [../../roles/keepalived/meta/alerts.yml]
 evaluation_interval: 1m
 tests:
-  # Two virtual IPs. The first loses its holder and the second gets another. c1 is no candidate for the first.
+  # Two virtual IPs. The first loses its holder, and the second gets a second holder. c1 is not a candidate for the first.
   - interval: 1m
     input_series:
       - {series: 'holdfast_virtual_ip_info{address="10.0.0.10", host="a1"}', values: 1x10}

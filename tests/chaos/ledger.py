@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The ledger: what a client outside the failure tried to write, and what it was told. Started and collected here."""
+"""Start a writer outside the failure and collect its ledger: every attempted write and its outcome."""
 
 from __future__ import annotations
 
@@ -22,8 +22,11 @@ WRITER = Path(__file__).with_name("writer.py")
 
 @dataclass(frozen=True)
 class Entry:
-    """One write: when it began and ended (seconds of the machine's monotonic clock, which its labs share), the wall
-    clock at its end, and the outcome: `acknowledged`, `failed` (surely not written) or `indeterminate`."""
+    """One write.
+
+    begun, ended: seconds on the machine's monotonic clock, which its labs share. wall: the wall-clock time at the end.
+    outcome: `acknowledged`, `failed` (definitely not written) or `indeterminate`.
+    """
 
     number: int
     outcome: str
@@ -34,21 +37,21 @@ class Entry:
 
 
 def parse(journal: str) -> list[Entry]:
-    """Entries by number. An attempt whose outcome was never noted is indeterminate, and ends where it began."""
+    """Return the entries sorted by number. An attempt without a recorded outcome is indeterminate and takes no time."""
     entries: dict[int, Entry] = {}
     for line in journal.splitlines(keepends=True):
-        if not line.endswith("\n"):  # cut off while it was written
+        if not line.endswith("\n"):  # truncated by an interrupted write
             continue
-        word, number_, monotonic_, wall_, reason = line.rstrip("\n").split(" ", 4)
+        event, number_, monotonic_, wall_, reason = line.rstrip("\n").split(" ", 4)
         number, monotonic, wall = int(number_), float(monotonic_), float(wall_)
-        begun = entries[number].begun if number in entries else monotonic
-        outcome = "indeterminate" if word == "attempted" else word
-        entries[number] = Entry(number, outcome, begun, monotonic, wall, reason)
+        started = entries[number].begun if number in entries else monotonic
+        outcome = "indeterminate" if event == "attempted" else event
+        entries[number] = Entry(number, outcome, started, monotonic, wall, reason)
     return [entries[number] for number in sorted(entries)]
 
 
 class Ledger:
-    """A writer on a host of the lab."""
+    """A writer on a lab host."""
 
     place: ClassVar[str] = "/var/tmp/holdfast-chaos"
     workers: ClassVar[int] = WORKERS
@@ -57,7 +60,7 @@ class Ledger:
         self.lab, self.host, self.first, self.rate = lab, host, first, rate
 
     def start(self, client: Path, settings: dict[str, Any]) -> None:
-        """Start to write through a client program; settings (they may hold a password) go by standard input."""
+        """Start writing with a client script. The settings may contain a password, so they are passed on stdin."""
         self.discard()
         for name, source in (("writer.py", WRITER), ("client.py", client)):
             self._run(
@@ -69,27 +72,27 @@ class Ledger:
         )
 
     def refusal(self) -> str:
-        """The last error that the writer met."""
+        """Return the writer's last error."""
         return self._run(f"grep -v -e ^attempted -e ^acknowledged {self.place}/journal | tail -n 1 || true").strip()
 
     def acknowledged(self) -> float:
-        """When the newest acknowledged write ended (monotonic), 0 when there is none."""
-        newest = self._run(f"tail -n 4000 {self.place}/journal | grep ^acknowledged | tail -n 1 || true")
-        return float(newest.split()[2]) if newest else 0.0
+        """Return the monotonic end time of the latest acknowledged write, or 0 if there is none."""
+        latest = self._run(f"tail -n 4000 {self.place}/journal | grep ^acknowledged | tail -n 1 || true")
+        return float(latest.split()[2]) if latest else 0.0
 
     def collect(self, keep: Path) -> list[Entry]:
-        """Stop writing; all entries. The journal itself is kept in a file."""
-        end = "kill $p 2>/dev/null && echo yes; while kill -0 $p 2>/dev/null; do sleep 0.2; done"
-        alive = self._run(f"p=$(cat {self.place}/pid); {end}")
-        errors = self._run(f"cat {self.place}/errors") or ("" if alive else "nothing; somebody has ended it meanwhile")
+        """Stop the writer, save the journal to a file, and return all entries."""
+        stop_command = "kill $p 2>/dev/null && echo yes; while kill -0 $p 2>/dev/null; do sleep 0.2; done"
+        alive = self._run(f"p=$(cat {self.place}/pid); {stop_command}")
+        errors = self._run(f"cat {self.place}/errors") or ("" if alive else "no error output; it was killed early")
         if errors:
-            raise LabError(f"the writer on {self.host} said: {errors}")
+            raise LabError(f"the writer on {self.host} failed: {errors}")
         journal = self._run(f"cat {self.place}/journal")
         keep.write_text(journal, encoding="utf-8")
         return parse(journal)
 
     def discard(self) -> None:
-        """Remove it from the host, and end a writer that still runs there."""
+        """Stop the writer if it is still running, and remove its files from the host."""
         self._run(f"test ! -s {self.place}/pid || kill $(cat {self.place}/pid) 2>/dev/null; rm -rf {self.place}")
 
     def _run(self, command: str, stdin: str = "") -> str:
@@ -97,8 +100,10 @@ class Ledger:
 
 
 class Requests(Ledger):
-    """A client that asks a web server, beside the writer. Its rate holds when every answer takes until the timeout:
-    fewer requests while they fail would hide how many do."""
+    """An HTTP client that runs alongside the writer.
+
+    It keeps its rate even if every request times out. A lower rate during a failure would hide how many requests fail.
+    """
 
     place = "/var/tmp/holdfast-chaos-requests"
     workers = 20
@@ -107,13 +112,13 @@ class Requests(Ledger):
         super().__init__(lab, host, rate=15.0)
 
     def ask(self, url: str) -> None:
-        """Start to ask."""
+        """Start sending requests."""
         self.start(Path(__file__).with_name("web_client.py"), {"url": url, "timeout": 1})
 
 
 @contextmanager
 def writing(ledger: Ledger, client: Path, settings: Mapping[str, Any], name: str) -> Iterator[list[Entry]]:
-    """Write all the while; the entries are in the list afterwards, and the journal in a file of that name."""
+    """Write during the block. Afterwards, the list holds the entries and `<name>.journal` holds the journal."""
     entries: list[Entry] = []
     ledger.start(client, dict(settings))
     try:

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What clients feel when settings change, when a server behind dies, when a key is replaced."""
+"""Client impact of configuration changes, backend failures and key rotation."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ from tests.waiting import eventually
 
 def test_a_server_that_dies_is_taken_out(gate: Gate) -> None:
     host, key = gate.hosts[0], gate.key()
-    with asked(gate.hosts, lambda where: gate.office(where, "/", key).status) as found:
+    with asked(gate.hosts, lambda member: gate.office(member, "/", key).status) as statuses:
         gate.lab.run(host, "systemctl kill -s KILL test-8098")
         eventually(
             lambda: states(gate, host) == {"127.0.0.1:8098": "UNHEALTHY", "127.0.0.1:8099": "HEALTHY"}, 10, "out"
@@ -28,26 +28,26 @@ def test_a_server_that_dies_is_taken_out(gate: Gate) -> None:
         )
         eventually(lambda: set(states(gate, host).values()) == {"HEALTHY"}, 15, "back")
         assert {gate.office(host, "/", key).asked["port"] for _ in range(10)} == {"8098", "8099"}
-    assert set(found) == {200}, found
+    assert set(statuses) == {200}, statuses
 
 
 def states(gate: Gate, host: str) -> dict[str, str]:
-    """How a Kong finds the servers of the office."""
-    return {one["target"]: one["health"] for one in gate.admin(host, "/upstreams/office/health")["data"]}
+    """Return the health of the `office` targets, as one Kong host sees it."""
+    return {target["target"]: target["health"] for target in gate.admin(host, "/upstreams/office/health")["data"]}
 
 
 def test_what_kong_refuses_is_not_used_and_nothing_changes(gate: Gate) -> None:
     before = gate.loaded()
     files = [gate.lab.run(host, "md5sum /etc/kong/* /etc/kong/*/*; true") for host in gate.hosts]
-    for variables, said in (
+    for variables, message in (
         ({"kong_plugins": {"rate-limitting": {"minute": 5}}}, "rate-limitting"),
         ({"kong_plugins": {"rate-limiting": {"minute": "often"}}}, "in 'minute': expected a number"),
         ({"kong_settings": {"nginx_http_client_body_tiemout": "5s"}}, 'unknown directive "client_body_tiemout"'),
     ):
-        done = gate.play("site", "-e", json.dumps(variables))
-        assert done.returncode != 0
-        assert said in done.stdout, done.stdout[-3000:]
-        assert gate.key() not in done.stdout
+        result = gate.play("site", "-e", json.dumps(variables))
+        assert result.returncode != 0
+        assert message in result.stdout, result.stdout[-3000:]
+        assert gate.key() not in result.stdout
     assert gate.loaded() == before
     assert [gate.lab.run(host, "md5sum /etc/kong/* /etc/kong/*/*; true") for host in gate.hosts] == files
     unchanged(gate.play("site"))
@@ -55,17 +55,17 @@ def test_what_kong_refuses_is_not_used_and_nothing_changes(gate: Gate) -> None:
 
 def test_new_settings_cost_no_request(gate: Gate) -> None:
     key = gate.key()
-    with asked(gate.hosts, lambda where: gate.office(where, "/", key).status) as found:
-        said = good(
+    with asked(gate.hosts, lambda member: gate.office(member, "/", key).status) as statuses:
+        output = good(
             gate.play("site", "--diff", "-e", '{"kong_plugins": {"correlation-id": {"header_name": "X-Request-ID"}}}')
         )
-        assert "correlation-id" in said
-        assert key not in said
+        assert "correlation-id" in output
+        assert key not in output
         assert "x-request-id" in gate.office(gate.hosts[0], "/", key).asked
         good(gate.play("site", "-e", '{"kong_settings": {"log_level": "notice"}}'))  # a reload
         good(gate.play("site"))
-    assert set(found) == {200}, found
-    assert found[200] > 100
+    assert set(statuses) == {200}, statuses
+    assert statuses[200] > 100
 
 
 def test_what_somebody_else_loaded_is_put_right(gate: Gate) -> None:
@@ -107,7 +107,7 @@ def test_a_trusted_proxy_names_the_client_and_the_admin_api_can_be_remote(gate: 
     assert gate.get(host, "office", "/", headers).asked["x-real-ip"] != "192.0.2.7"
     variables = {"kong_trusted_ips": "10.0.0.0/8", "kong_admin_remote": True}
     good(gate.play("site", "--limit", host, "-e", json.dumps(variables)))
-    eventually(lambda: gate.get(host, "office", "/", headers).asked["x-real-ip"] == "192.0.2.7", 20, "it is trusted")
+    eventually(lambda: gate.get(host, "office", "/", headers).asked["x-real-ip"] == "192.0.2.7", 20, "proxy is trusted")
     assert f"{gate.lab.address(host)}:8444" in gate.lab.run(host, "ss -Hltn")
 
 
@@ -116,7 +116,7 @@ def test_a_deck_file_is_served(gate: Gate, tmp_path: Path) -> None:
 
 
 def test_kong_answers_at_a_virtual_ip(gate: Gate, tmp_path: Path) -> None:
-    """verify requests the status port there, and checks that the certificate has the address."""
+    """The verify playbook probes the status port at the virtual IP, and checks that the certificate includes the IP."""
     host = gate.hosts[0]
     address = gate.lab.address(host).rpartition(".")[0] + ".200"
     variables = {

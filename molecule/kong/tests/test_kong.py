@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What clients get at any host of Kong, and what nobody gets."""
+"""Routing, authentication and access control on every Kong host."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ import json
 from molecule.kong.conftest import Gate
 from tests.runs import good
 
-#: Asks the Admin API for everything, without a certificate.
+#: Requests the entire configuration from the Admin API without a client certificate.
 STRANGER = """
 import http.client, ssl
 connection = http.client.HTTPSConnection("127.0.0.1", 8444, context=ssl._create_unverified_context())
@@ -21,7 +21,7 @@ print(connection.getresponse().status)
 
 def test_a_service_of_the_site_answers_by_its_name(gate: Gate) -> None:
     for host in gate.hosts:
-        assert gate.get(host, "prometheus", "/-/ready").status == 401  # Prometheus' own login, behind verified TLS
+        assert gate.get(host, "prometheus", "/-/ready").status == 401  # from Prometheus itself, over verified TLS
         assert gate.get(host, "office", headers={"Host": "nobody.gate.internal"}).status == 404
 
 
@@ -30,37 +30,37 @@ def test_who_has_a_key_gets_in(gate: Gate) -> None:
     for host in gate.hosts:
         assert gate.office(host).status == 401
         assert gate.office(host, key=f"{key}x").status == 401
-        asked = gate.office(host, "/a?b=c", key).asked
-        assert (asked["path"], asked["x-consumer-username"]) == ("/a?b=c", "office")
-        assert "apikey" not in asked
+        echo = gate.office(host, "/a?b=c", key).asked
+        assert (echo["path"], echo["x-consumer-username"]) == ("/a?b=c", "office")
+        assert "apikey" not in echo
         assert gate.office(host, "/staff", key).status == 200
         assert gate.office(host, "/staff", gate.key("phone")).status == 403
 
 
 def test_who_asks_too_often_waits(gate: Gate) -> None:
     key = gate.key("phone")
-    said = [gate.office(gate.hosts[0], "/slow", key).status for _ in range(12)]
-    assert set(said) == {200, 429}
-    assert said.count(200) <= 10  # five a minute, and a minute may have ended in between
+    statuses = [gate.office(gate.hosts[0], "/slow", key).status for _ in range(12)]
+    assert set(statuses) == {200, 429}
+    assert statuses.count(200) <= 10  # the limit is five per minute, and the requests may span two minutes
 
 
 def test_every_member_has_the_same(gate: Gate) -> None:
-    [found] = gate.loaded()
-    assert set(found) != {"0"}
+    [config_hash] = gate.loaded()
+    assert set(config_hash) != {"0"}
 
 
 def test_the_way_to_the_credentials_is_closed(gate: Gate) -> None:
     host = gate.hosts[0]
     listening = gate.lab.run(host, "ss -Hltn | awk '{print $4}'").split()
-    assert {at for at in listening if at.endswith((":8444", ":8001", ":8002"))} == {"127.0.0.1:8444"}
+    assert {address for address in listening if address.endswith((":8444", ":8001", ":8002"))} == {"127.0.0.1:8444"}
     assert gate.lab.run(host, f"python3 -c '{STRANGER}'").strip() == "400"
     key = gate.key()
-    held = gate.lab.run(
+    files = gate.lab.run(
         host, "grep -rlF -f /dev/stdin /etc /usr/local/kong /var/log /var/lib/holdfast; true", key
     ).split()
-    assert held
-    open_ = f"stat -L -c '%a %n' {' '.join(held)} | grep -v '00 '; true"
-    assert gate.lab.run(host, open_) == "", "others may read a credential"
+    assert files
+    find_readable = f"stat -L -c '%a %n' {' '.join(files)} | grep -v '00 '; true"
+    assert gate.lab.run(host, find_readable) == "", "a credential is readable by other users"
 
 
 def test_the_log_has_no_key(gate: Gate) -> None:

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What clients feel when the database fails over or is away, and when its password or what it holds changes."""
+"""Client impact of a database failover or outage, a password rotation, and changes to the database's contents."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ from tests.integration import newer_packages
 from tests.runs import good, unchanged
 from tests.waiting import eventually
 
-#: Takes back what the last versions of Kong brought to its schema. Kong takes these steps again without harm.
+#: Marks Kong's latest migrations as not executed. Kong can safely run them again.
 OLDER = "".join(
     f"UPDATE schema_meta SET executed = array_remove(executed, '{last}'), last_executed = '{before}'"
     f" WHERE subsystem = '{subsystem}';"
@@ -27,46 +27,46 @@ OLDER = "".join(
         ("rate-limiting", "005_320_to_330", "006_350_to_360"),
     )
 )
-#: A plugin that a request shows.
+#: A plugin whose effect is visible in a request.
 MORE = '{"kong_plugins": {"correlation-id": {"header_name": "X-Request-ID"}}}'
 EMPTY = "DROP SCHEMA public CASCADE; CREATE SCHEMA public AUTHORIZATION pg_database_owner;"
 
 
 def all_serve(gate: Gate) -> None:
-    """Wait until each member answers, also one that has just begun to start."""
+    """Wait until every member responds, including any that is still starting."""
 
-    def answers() -> bool:
+    def all_respond() -> bool:
         try:
             return {gate.office(host).status for host in gate.hosts} == {401}
         except OSError:
             return False
 
-    eventually(answers, 60, "all members answer")
+    eventually(all_respond, 60, "all members respond")
 
 
 def test_a_leader_that_dies_costs_no_request(gate: Gate, database: Database) -> None:
     key, old = gate.key(), database.leader()
-    with asked(gate.hosts, lambda where: gate.office(where, "/", key).status) as found:
+    with asked(gate.hosts, lambda member: gate.office(member, "/", key).status) as statuses:
         gate.lab.stop(old)
         try:
             others = Database(gate.lab, [host for host in database.hosts if host != old])
-            eventually(lambda: others.leader() != old, 60, "another member leads")
+            eventually(lambda: others.leader() != old, 60, "another member is the leader")
             good(run(gate, "site", "--limit", "kong", "-e", MORE))
             for host in gate.hosts:
                 assert "x-request-id" in gate.office(host, "/", key).asked
         finally:
             gate.lab.start(old)
         good(run(gate, "site"))
-    assert set(found) == {200}, found
+    assert set(statuses) == {200}, statuses
     eventually(database.leader, 60, "the old leader is back")
 
 
 def test_members_go_on_while_the_database_is_away(gate: Gate, database: Database) -> None:
     keys = [gate.key(), gate.key("phone")]
-    for host in gate.hosts:  # who starts anew knows who may ask before anybody does
+    for host in gate.hosts:  # a restarted member caches the credentials before the first request
         gate.lab.run(host, "systemctl restart kong")
     all_serve(gate)
-    with asked(gate.hosts, lambda where: gate.office(where, "/", keys[0]).status) as found:
+    with asked(gate.hosts, lambda member: gate.office(member, "/", keys[0]).status) as statuses:
         for host in database.hosts:
             gate.lab.run(host, "systemctl stop haproxy")
         try:
@@ -74,17 +74,17 @@ def test_members_go_on_while_the_database_is_away(gate: Gate, database: Database
             for host in gate.hosts:
                 assert gate.office(host, "/", keys[1]).status == 200
                 assert serves(gate, host) == "200"
-            refused = run(gate, "verify")
-            assert refused.returncode != 0
+            result = run(gate, "verify")
+            assert result.returncode != 0
         finally:
             for host in database.hosts:
                 gate.lab.run(host, "systemctl start haproxy")
         time.sleep(5)
-    assert set(found) == {200}, found
+    assert set(statuses) == {200}, statuses
     good(run(gate, "verify"))
 
 
-#: Asks for an address, and prints the status of the answer.
+#: Requests a URL and prints the response status.
 STATUS = """
 import ssl, sys, urllib.error, urllib.request
 try:
@@ -96,7 +96,7 @@ except urllib.error.HTTPError as error:
 
 
 def serves(gate: Gate, host: str) -> str:
-    """What a shared address goes by."""
+    """Return the status of the health check that a virtual IP uses."""
     url = f"https://{gate.lab.address(host)}:8100/status/serves"
     return gate.lab.run(host, f"python3 - {url}", STATUS).strip()
 
@@ -112,10 +112,10 @@ def test_a_member_that_is_about_to_stop_says_so(gate: Gate) -> None:
 
 def test_the_password_of_the_database_is_replaced_and_no_request_fails(gate: Gate, database: Database) -> None:
     key, old = gate.key(), gate.lab.secret("kong_database/password")
-    with asked(gate.hosts * 3, lambda where: gate.office(where, "/", key).status) as found:
+    with asked(gate.hosts * 3, lambda member: gate.office(member, "/", key).status) as statuses:
         good(gate.lab.make("rotate", "SECRET=kong_database/password"))
-    assert set(found) == {200}, found
-    assert found[200] > 1000
+    assert set(statuses) == {200}, statuses
+    assert statuses[200] > 1000
     assert gate.lab.secret("kong_database/password") != old
     users = "SELECT rolname FROM pg_roles WHERE rolcanlogin AND rolname LIKE 'kong%'"
     assert database.ask(users) in ("kong_app_a", "kong_app_b")
@@ -133,17 +133,17 @@ def test_what_people_made_stays_and_what_they_changed_is_put_right(gate: Gate) -
     verify = run(gate, "verify")
     assert verify.returncode != 0
     assert "Kong serves another configuration than the declared one: service office" in verify.stdout
-    said = run(gate, "site", "--check")
-    assert "service mine" in good(said) + said.stderr
-    said = run(gate, "site")
-    assert "plugin request-termination of service office" in good(said) + said.stderr
+    result = run(gate, "site", "--check")
+    assert "service mine" in good(result) + result.stderr
+    result = run(gate, "site")
+    assert "plugin request-termination of service office" in good(result) + result.stderr
     assert gate.admin(host, "/services/office")["retries"] == 5
     assert gate.office(host, "/mine").status == 200
     for path in ("/routes/mine", "/services/mine"):
         gate.admin(host, path, method="DELETE")
-    [plugin] = [one for one in gate.admin(host, "/plugins")["data"] if one["name"] == "request-termination"]
+    [plugin] = [item for item in gate.admin(host, "/plugins")["data"] if item["name"] == "request-termination"]
     gate.admin(host, f"/plugins/{plugin['id']}", method="DELETE")
-    eventually(lambda: gate.office(host, "/", key).status == 200, 10, "the office answers")
+    eventually(lambda: gate.office(host, "/", key).status == 200, 10, "the office service responds")
     unchanged(run(gate, "site"))
 
 
@@ -154,8 +154,8 @@ def test_a_new_route_is_never_served_without_its_plugin(gate: Gate, tmp_path: Pa
 def test_a_removed_consumer_keeps_the_keys_that_others_made(gate: Gate) -> None:
     host = gate.hosts[0]
     gate.admin(host, "/consumers/phone/key-auth", {"key": "made-by-a-program"})
-    done = run(gate, "site", "-e", json.dumps({"kong_consumers": {"office": {"key": "kong/office"}}}))
-    assert "need them: consumer phone" in good(done) + done.stderr
+    result = run(gate, "site", "-e", json.dumps({"kong_consumers": {"office": {"key": "kong/office"}}}))
+    assert "need them: consumer phone" in good(result) + result.stderr
     assert gate.office(host, "/", "made-by-a-program").status == 200
     assert gate.office(host, "/", gate.key("phone")).status == 401
     gate.admin(host, "/consumers/phone/key-auth/made-by-a-program", method="DELETE")
@@ -164,9 +164,9 @@ def test_a_removed_consumer_keeps_the_keys_that_others_made(gate: Gate) -> None:
 
 def test_what_kong_refuses_is_not_used(gate: Gate) -> None:
     before = gate.admin(gate.hosts[0], "/plugins")
-    done = run(gate, "site", "-e", json.dumps({"kong_plugins": {"rate-limitting": {"minute": 5}}}))
-    assert done.returncode != 0
-    assert "rate-limitting" in done.stdout
+    result = run(gate, "site", "-e", json.dumps({"kong_plugins": {"rate-limitting": {"minute": 5}}}))
+    assert result.returncode != 0
+    assert "rate-limitting" in result.stdout
     assert gate.admin(gate.hosts[0], "/plugins") == before
     unchanged(run(gate, "site"))
 
@@ -177,9 +177,9 @@ def test_a_newer_version_brings_the_schema_up_to_date_and_no_request_fails(gate:
         key = gate.key()
         database.ask(OLDER)
         assert {"new_migrations"} <= database.schema(gate.hosts[0]).keys()
-        with asked(gate.hosts, lambda _: gate.anywhere(key)) as found:
+        with asked(gate.hosts, lambda _: gate.anywhere(key)) as statuses:
             good(run(gate, "upgrade"))
-        assert set(found) == {200}, found
+        assert set(statuses) == {200}, statuses
         assert not {"new_migrations", "pending_migrations"} & database.schema(gate.hosts[0]).keys()
         unchanged(run(gate, "site"))
     finally:

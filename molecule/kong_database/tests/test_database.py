@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What clients get at hosts of Kong that have a database, and who gets at the database."""
+"""Authentication on database-backed Kong hosts, and access to the database."""
 
 from __future__ import annotations
 
@@ -13,28 +13,33 @@ def test_who_has_a_key_gets_in(gate: Gate) -> None:
     key = gate.key()
     for host in gate.hosts:
         assert gate.office(host).status == 401
-        asked = gate.office(host, "/a?b=c", key).asked
-        assert (asked["path"], asked["x-consumer-username"]) == ("/a?b=c", "office")
+        echo = gate.office(host, "/a?b=c", key).asked
+        assert (echo["path"], echo["x-consumer-username"]) == ("/a?b=c", "office")
         assert gate.office(host, "/staff", key).status == 200
         assert gate.office(host, "/staff", gate.key("phone")).status == 403
 
 
 def test_the_schema_is_complete_and_belongs_to_the_role(gate: Gate, database: Database) -> None:
-    found = database.schema(gate.hosts[0])
-    assert found["executed_migrations"]
-    assert not {"new_migrations", "pending_migrations"} & found.keys()
+    status = database.schema(gate.hosts[0])
+    assert status["executed_migrations"]
+    assert not {"new_migrations", "pending_migrations"} & status.keys()
     assert database.ask("SELECT DISTINCT tableowner FROM pg_tables WHERE schemaname = 'public'") == "kong"
 
 
 def test_the_ways_to_the_credentials_are_closed(gate: Gate) -> None:
     host = gate.hosts[0]
     listening = gate.lab.run(host, "ss -Hltn | awk '{print $4}'").split()
-    assert {at for at in listening if at.endswith((":8432", ":8444"))} == {"127.0.0.1:8432", "127.0.0.1:8444"}
+    assert {address for address in listening if address.endswith((":8432", ":8444"))} == {
+        "127.0.0.1:8432",
+        "127.0.0.1:8444",
+    }
     password = gate.lab.secret("kong_database/password")
-    held = gate.lab.run(host, "grep -rlF -f /dev/stdin /etc /usr/local/kong /var/log /var/lib/holdfast; true", password)
-    assert held
-    open_ = f"stat -L -c '%a %G %n' {' '.join(held.split())} | grep -Ev '^.(00|40 root) '; true"
-    assert gate.lab.run(host, open_) == "", "others may read the password"
+    files = gate.lab.run(
+        host, "grep -rlF -f /dev/stdin /etc /usr/local/kong /var/log /var/lib/holdfast; true", password
+    )
+    assert files
+    find_readable = f"stat -L -c '%a %G %n' {' '.join(files.split())} | grep -Ev '^.(00|40 root) '; true"
+    assert gate.lab.run(host, find_readable) == "", "the password is readable by other users"
 
 
 def test_verify_finds_all_in_order(gate: Gate) -> None:

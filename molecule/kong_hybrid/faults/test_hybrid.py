@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Hosts with a database tell the others what to serve, which go on without them."""
+"""Hybrid mode: control planes configure the data planes, which keep serving without them."""
 
 from __future__ import annotations
 
@@ -19,13 +19,13 @@ from tests.waiting import eventually
 
 
 def site(gate: Gate, name: str = "site", *options: str, **more: Any) -> subprocess.CompletedProcess[str]:
-    """Run a playbook for Kong where hosts with a database lead."""
+    """Run a playbook for Kong in hybrid mode."""
     return run(gate, name, "-e", json.dumps({"kong_hybrid": True, **more}), *options)
 
 
 @pytest.fixture(autouse=True, scope="module")
 def _led(gate: Gate) -> Iterator[None]:
-    """Those without a database are told by the others."""
+    """Enable hybrid mode for the tests in this module."""
     good(site(gate))
     yield
     good(run(gate, "site"))
@@ -58,20 +58,20 @@ def test_a_change_reaches_them_by_whoever_leads(gate: Gate, front: Gate) -> None
 
 def test_they_serve_and_start_while_nobody_leads(gate: Gate, front: Gate) -> None:
     [host], key = front.hosts, front.key()
-    for leader in gate.hosts:
-        gate.lab.run(leader, "systemctl stop kong")
+    for control_plane in gate.hosts:
+        gate.lab.run(control_plane, "systemctl stop kong")
     try:
         assert front.office(host, "/", key).status == 200
         gate.lab.run(host, "systemctl restart kong")
-        eventually(lambda: answers(front, host, key), 30, "it serves what it had")
+        eventually(lambda: answers(front, host, key), 30, "the data plane serves its cached configuration")
         good(site(gate, "verify", f"--limit={host}"))
     finally:
-        for leader in gate.hosts:
-            gate.lab.run(leader, "systemctl start kong")
+        for control_plane in gate.hosts:
+            gate.lab.run(control_plane, "systemctl start kong")
 
 
 def answers(front: Gate, host: str, key: str) -> bool:
-    """Whether a host lets a program in."""
+    """Return whether a host accepts a request with an API key."""
     try:
         return front.office(host, "/", key).status == 200
     except OSError:

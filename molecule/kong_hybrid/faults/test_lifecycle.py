@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Every type of entity converges through its whole life, with a database and without."""
+"""Every entity type converges at each stage of its lifecycle, with and without a database."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ import yaml
 from molecule.kong_database.conftest import Gate, run
 from tests.runs import good
 
-#: Stage: the name of the entities, and the number that their attributes are made of. With 0, Kong's defaults apply.
+#: By stage: the name of the entities, and the number that their attributes derive from. With 0, Kong's defaults apply.
 STAGES = {"created": ("one", 1), "changed": ("one", 2), "reset": ("one", 0), "renamed": ("two", 0), "deleted": ("", 0)}
 LISTS = ("services", "routes", "upstreams", "consumers", "plugins", "acls", "certificates", "snis")
 CREDENTIALS = ("key-auths", "basic-auths", "hmac-auths", "jwts")
@@ -52,7 +52,7 @@ def declared(name: str, number: int, pem: dict[str, str]) -> dict[str, dict[str,
 
 
 def expected(name: str, number: int) -> list[tuple[str, str, list[Any]]]:
-    """Rows of an Admin API path, an attribute, and its value in each entity there."""
+    """Return rows of an Admin API path, an attribute, and its expected value for each entity at that path."""
     size = [number or 128]
     return [
         (f"/services/{name}", "read_timeout", [1000 * number or 60000]),
@@ -75,8 +75,8 @@ def expected(name: str, number: int) -> list[tuple[str, str, list[Any]]]:
 
 
 def values(gate: Gate, host: str, path: str, attribute: str) -> list[Any]:
-    found = gate.admin(host, path)
-    return [(one.get("config") or one)[attribute] for one in found.get("data", [found])]
+    response = gate.admin(host, path)
+    return [(entity.get("config") or entity)[attribute] for entity in response.get("data", [response])]
 
 
 def counts(gate: Gate, host: str) -> dict[str, int]:
@@ -84,24 +84,24 @@ def counts(gate: Gate, host: str) -> dict[str, int]:
 
 
 def test_every_type_converges_at_every_stage(gate: Gate, front: Gate, tmp_path: Path) -> None:
-    make = (
+    command = (
         "openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=a -keyout key -out certificate"
     )
-    subprocess.run(make.split(), cwd=tmp_path, check=True, capture_output=True)
+    subprocess.run(command.split(), cwd=tmp_path, check=True, capture_output=True)
     pem = {name: (tmp_path / name).read_text(encoding="ascii") for name in ("certificate", "key")}
     site = yaml.safe_load((gate.lab.inventory / "group_vars/kong.yml").read_text(encoding="utf-8"))
     hosts = (gate.hosts[0], front.hosts[0])
-    seen = {"before": [counts(gate, host) for host in hosts]}
+    entity_counts = {"before": [counts(gate, host) for host in hosts]}
     for stage, (name, number) in STAGES.items():
         variables = declared(name, number, pem) if name else {}
-        merged = {key: site.get(key, {}) | more for key, more in variables.items()}
+        merged = {key: site.get(key, {}) | extra for key, extra in variables.items()}
         (tmp_path / "declared.json").write_text(json.dumps(merged), encoding="utf-8")
-        done = run(gate, "site", "--diff", "-e", f"@{tmp_path}/declared.json")
-        assert "Lifecycle-" not in good(done) + done.stderr, stage
+        result = run(gate, "site", "--diff", "-e", f"@{tmp_path}/declared.json")
+        assert "Lifecycle-" not in good(result) + result.stderr, stage
         for host in hosts:
-            for path, attribute, wanted in expected(name, number) if name else ():
-                assert values(gate, host, path, attribute) == wanted, (stage, host, path)
+            for path, attribute, expected_values in expected(name, number) if name else ():
+                assert values(gate, host, path, attribute) == expected_values, (stage, host, path)
         if stage in ("reset", "renamed", "deleted"):
-            seen[stage] = [counts(gate, host) for host in hosts]
-    assert seen["renamed"] == seen["reset"]
-    assert seen["deleted"] == seen["before"]
+            entity_counts[stage] = [counts(gate, host) for host in hosts]
+    assert entity_counts["renamed"] == entity_counts["reset"]
+    assert entity_counts["deleted"] == entity_counts["before"]

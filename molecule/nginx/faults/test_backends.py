@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Bad requests, backends with TLS, and backend names that move or do not resolve."""
+"""Bad requests, TLS backends, and backend names that change address or do not resolve."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ from molecule.nginx.conftest import Edge
 from tests.runs import good
 from tests.waiting import eventually
 
-#: A name server: /run/dns/<name> has the address of a name, and other names do not exist.
+#: A name server. /run/dns/<name> contains the address of a name; other names do not exist.
 DNS = """
 import pathlib, socket
 server = socket.socket(type=socket.SOCK_DGRAM)
@@ -77,7 +77,7 @@ def shop(office: Edge) -> Iterator[Edge]:
 
 
 def status(edge: Edge, path: str) -> int:
-    """Return the status of a request, or 0 while nginx is down or has another certificate."""
+    """Return the status of a request, or 0 while nginx is down or serves a different certificate."""
     try:
         return edge.get(edge.hosts[0], "shop", path).status
     except OSError:
@@ -116,8 +116,11 @@ def test_a_backend_name_is_resolved_per_request(shop: Edge) -> None:
         shop.lab.run(host, f"echo {address} >/run/dns/billing.test")
 
         def moved(address: str = address) -> bool:
-            answer = shop.get(host, "shop", "/billing/a%20b?c=d")
-            return answer.status == 200 and (answer.echo["address"], answer.echo["path"]) == (address, "/a%20b?c=d")
+            response = shop.get(host, "shop", "/billing/a%20b?c=d")
+            return response.status == 200 and (response.echo["address"], response.echo["path"]) == (
+                address,
+                "/a%20b?c=d",
+            )
 
         eventually(moved, 15, f"requests go to {address}")
 

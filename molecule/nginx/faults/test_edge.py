@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Paths of a site, and what clients feel when settings change or a server behind is lost."""
+"""The paths of a site, and the client impact of configuration changes and backend failures."""
 
 from __future__ import annotations
 
@@ -49,30 +49,30 @@ def test_who_gets_in(office: Edge) -> None:
 
 @pytest.mark.contract
 def test_settings_that_nginx_refuses_are_not_used(edge: Edge) -> None:
-    """The refused configuration renames the site, so it also needs another certificate."""
+    """The rejected configuration renames the site, so it also needs a new certificate."""
     host, files = edge.hosts[0], "cat /etc/nginx/nginx.conf /etc/holdfast/pki/nginx/nginx.crt"
     before = edge.lab.run(host, files)
     renamed = {"renamed": {"paths": {"/": {"service": "prometheus"}}}}
-    done = edge.deploy(nginx_sites=renamed, nginx_directives="client_body_tiemout 5s;")
-    assert done.returncode != 0
-    assert 'unknown directive "client_body_tiemout"' in done.stdout
+    result = edge.deploy(nginx_sites=renamed, nginx_directives="client_body_tiemout 5s;")
+    assert result.returncode != 0
+    assert 'unknown directive "client_body_tiemout"' in result.stdout
     assert edge.lab.run(host, files) == before
     assert edge.get(edge.hosts[0], "prometheus", "/").status == 401
 
 
 def test_new_settings_cost_no_request(office: Edge) -> None:
-    with asked(office.hosts, lambda host: office.get(host, "office", "/api/").status) as found:
+    with asked(office.hosts, lambda host: office.get(host, "office", "/api/").status) as statuses:
         good(office.lab.play(SITE, "--tags", "nginx", "-e", "nginx_body_size=11M"))
         good(office.lab.play(SITE, "--tags", "nginx"))
-    assert set(found) == {200}
-    assert found[200] > 100
+    assert set(statuses) == {200}
+    assert statuses[200] > 100
 
 
 def test_a_lost_server_behind_costs_no_request(edge: Edge) -> None:
     server = edge.lab.group("prometheus")[0]
-    with asked(edge.hosts, lambda host: edge.get(host, "prometheus", "/").status) as found:
+    with asked(edge.hosts, lambda host: edge.get(host, "prometheus", "/").status) as statuses:
         time.sleep(2)
         edge.lab.stop(server)
         time.sleep(15)
         edge.lab.start(server)
-    assert set(found) == {401}, found
+    assert set(statuses) == {401}, statuses

@@ -61,7 +61,7 @@ CHANGED: dict[str, Any] = {
         }
     },
 }
-#: No optional key is left, and the site has another name.
+#: All optional keys are removed, and the site is renamed.
 REMOVED: dict[str, Any] = {"nginx_sites": {"store": {"names": ["shop.edge.internal"], "paths": {"/": TO}}}}
 
 Get = Callable[..., Answer]
@@ -96,7 +96,7 @@ SEEN: dict[str, tuple[Callable[[Get], Any], Any, Any, Any]] = {
 
 
 def certified(edge: Edge, name: str) -> bool:
-    """Return whether the certificate of the first host has a name."""
+    """Return whether the certificate of the first host includes a name."""
     try:
         edge.get(edge.hosts[0], name, "/")
     except ssl.SSLCertVerificationError:
@@ -116,5 +116,5 @@ def test_a_site_converges(office: Edge, stage: int, variables: dict[str, Any]) -
 
 def test_a_deleted_site_is_gone(office: Edge) -> None:
     good(office.deploy())
-    eventually(lambda: not certified(office, "shop"), 10, "the certificate has lost the name")
+    eventually(lambda: not certified(office, "shop"), 10, "the certificate no longer includes the name")
     assert office.get(office.hosts[0], "office", "/", Host="shop.edge.internal").status == 404

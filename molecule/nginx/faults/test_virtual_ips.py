@@ -29,7 +29,7 @@ def addresses(edge: Edge) -> tuple[str, str, str]:
 
 @pytest.fixture
 def options(edge: Edge, tmp_path: Path) -> Iterator[tuple[str, ...]]:
-    """Options of ansible-playbook that give the hosts the service keepalived."""
+    """The ansible-playbook options that add the keepalived service to the hosts."""
     inventory = tmp_path / "keepalived.yml"
     web, queue, other = addresses(edge)
     zone_a = {
@@ -56,14 +56,14 @@ def options(edge: Edge, tmp_path: Path) -> Iterator[tuple[str, ...]]:
 
 
 def holders(edge: Edge, address: str) -> list[str]:
-    """Return the hosts that have an address."""
+    """Return the hosts that hold an address."""
     return [host for host in HOSTS if edge.lab.run(host, f"ip -4 -o address show to {address}")]
 
 
 def test_each_virtual_ip_has_its_own_election(edge: Edge, options: tuple[str, ...]) -> None:
     web, queue, other = addresses(edge)
     good(edge.lab.play(ROOT / "playbooks/site.yml", *options, "--tags", "base,nginx,keepalived"))
-    eventually(lambda: [len(holders(edge, one)) for one in (web, queue, other)] == [1, 1, 1], 30, "one holder each")
+    eventually(lambda: [len(holders(edge, vip)) for vip in (web, queue, other)] == [1, 1, 1], 30, "one holder each")
     with closing(http.client.HTTPSConnection(web, context=edge.trust, timeout=5)) as connection:
         connection.request("GET", "/-/ready")
         assert connection.getresponse().read() == b"ready\n"

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A request from outside reaches a service of the site by its name, through a host of any zone."""
+"""An external request reaches a service of the site by host name, through nginx in any zone."""
 
 from __future__ import annotations
 
@@ -15,9 +15,9 @@ def test_a_service_answers_by_its_name(edge: Edge) -> None:
     assert len(zones) > 1
     for host in edge.hosts:
         assert edge.get(host, "prometheus", "/api/v1/query?query=1").status == 401
-        answer = edge.get(host, "prometheus", "/api/v1/query?query=1", (login, password))
-        assert (answer.status, '"success"' in answer.body) == (200, True)
-        assert answer.headers["x-content-type-options"] == "nosniff"
+        response = edge.get(host, "prometheus", "/api/v1/query?query=1", (login, password))
+        assert (response.status, '"success"' in response.body) == (200, True)
+        assert response.headers["x-content-type-options"] == "nosniff"
 
 
 def test_other_names_get_nothing(edge: Edge) -> None:
@@ -25,14 +25,16 @@ def test_other_names_get_nothing(edge: Edge) -> None:
 
 
 def test_figures_are_for_who_shows_a_certificate(edge: Edge) -> None:
-    """nginx asks for it itself: its exporter, which can't, listens on the host alone."""
-    host, asker = edge.hosts[0], edge.lab.group("prometheus")[0]
-    pki, where = "/etc/holdfast/pki/prometheus/prometheus", f"{edge.lab.address(host)}:9113"
-    ask = f"openssl s_client -quiet -verify_quiet -CAfile /etc/holdfast/ca.crt -connect {where}"
+    """The exporter cannot verify client certificates, so it listens on localhost and nginx verifies them."""
+    host, scraper = edge.hosts[0], edge.lab.group("prometheus")[0]
+    pki, endpoint = "/etc/holdfast/pki/prometheus/prometheus", f"{edge.lab.address(host)}:9113"
+    command = f"openssl s_client -quiet -verify_quiet -CAfile /etc/holdfast/ca.crt -connect {endpoint}"
     request = "GET /metrics HTTP/1.0\r\n\r\n"
-    assert "nginx_up 1" in edge.lab.run(asker, f"{ask} -cert {pki}.crt -cert_chain {pki}.crt -key {pki}.key", request)
-    refused = edge.lab.run(asker, ask, request, check=False)
-    assert " 400 " in refused
-    assert "nginx_up" not in refused
+    assert "nginx_up 1" in edge.lab.run(
+        scraper, f"{command} -cert {pki}.crt -cert_chain {pki}.crt -key {pki}.key", request
+    )
+    rejected = edge.lab.run(scraper, command, request, check=False)
+    assert " 400 " in rejected
+    assert "nginx_up" not in rejected
     assert edge.lab.run(host, "ss -Hltn sport = :19113").split()[3] == "127.0.0.1:19113"
     assert edge.get(host, host, "/-/status").status == 403

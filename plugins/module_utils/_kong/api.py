@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Kong's Admin API where its database is behind it: many requests, one after the other, by one connection."""
+"""Sync entities to a database-backed Kong, with sequential Admin API requests over one connection."""
 
 from __future__ import annotations
 
@@ -24,29 +24,29 @@ from ansible_collections.holdfast.platform.plugins.module_utils._host.wait impor
 from ansible_collections.holdfast.platform.plugins.module_utils._kong.loaded import former
 from ansible_collections.holdfast.platform.plugins.module_utils._kong.stored import KINDS, Plan, Step, marks, plan
 
-#: Seconds for a request. The database may be at work on another one, or have a new leader.
+#: Request timeout in seconds. The database may be busy with another request, or failing over.
 TIMEOUT = 30
-#: Seconds after which every member has heard of a change: each asks the database once a second, and then makes its
-#: routes anew.
+#: Seconds until a change has propagated to all members. Each member polls the database once per second, and then
+#: rebuilds its router.
 HEARD = 3
 
 
 class Steady(Client):
-    """Keeps its connection. Every request of ours can be sent twice."""
+    """A client that reuses its connection. All requests that it sends are idempotent."""
 
     _connection: http.client.HTTPSConnection | None = None
 
     def request(
         self, url: str, path: str, *, method: str = "GET", body: object = None, timeout: float = TIMEOUT
     ) -> Any:
-        """Send one request, and return the decoded answer. Raises as its base does."""
-        old = self._connection
+        """Send one request and return the decoded response. Raises the same errors as the base class."""
+        previous = self._connection
         try:
             return self._send(url, path, method, body, timeout)
         except LostError:
-            if old is None:
+            if previous is None:
                 raise
-        return self._send(url, path, method, body, timeout)  # Kong closes a connection after some requests
+        return self._send(url, path, method, body, timeout)  # Kong limits the number of requests per connection
 
     def _send(self, url: str, path: str, method: str, body: object, timeout: float) -> Any:
         data = None if body is None else json.dumps(body).encode()
@@ -64,48 +64,50 @@ class Steady(Client):
             raise AbsentError(f"{url}: {error}") from error
         try:
             self._connection.request(method, path, data, headers)
-            answer = self._connection.getresponse()
-            text = answer.read()
+            response = self._connection.getresponse()
+            text = response.read()
         except (OSError, http.client.HTTPException) as error:
             self._connection.close()
             self._connection = None
             raise LostError(f"{url}: {error or 'timed out'}") from error
-        if answer.status >= http.HTTPStatus.BAD_REQUEST:
-            reason = self.explain(answer.status, text.decode(errors="replace").strip(), method)
-            raise FailedError(f"{url}: {reason}", answer.status)
+        if response.status >= http.HTTPStatus.BAD_REQUEST:
+            reason = self.explain(response.status, text.decode(errors="replace").strip(), method)
+            raise FailedError(f"{url}: {reason}", response.status)
         return json.loads(text or b"null")
 
 
 def held(client: Client, kinds: Iterable[str] = tuple(KINDS)) -> dict[str, list[dict[str, Any]]]:
-    """Return the entities of some kinds, by kind. Raises AbsentError or FailedError."""
-    found: dict[str, list[dict[str, Any]]] = {}
+    """Fetch the entities of the specified kinds, grouped by kind. Raises AbsentError or FailedError."""
+    entities: dict[str, list[dict[str, Any]]] = {}
     for kind in KINDS:
         if kind == "targets" and kind in kinds:
-            upstreams = found.get("upstreams") or _all(client, "/upstreams")
-            found[kind] = [one for up in upstreams for one in _all(client, f"/upstreams/{up['id']}/targets")]
+            upstreams = entities.get("upstreams") or _all(client, "/upstreams")
+            entities[kind] = [
+                target for upstream in upstreams for target in _all(client, f"/upstreams/{upstream['id']}/targets")
+            ]
         elif kind in kinds:
-            found[kind] = _all(client, f"/{KINDS[kind].path}")
-    return found
+            entities[kind] = _all(client, f"/{KINDS[kind].path}")
+    return entities
 
 
 def _all(client: Client, path: str) -> list[dict[str, Any]]:
-    """Return all pages of a list; none of a kind whose plugin this Kong does not have."""
+    """Fetch all pages of a list. The result is empty if Kong does not have the plugin that provides the kind."""
     entities: list[dict[str, Any]] = []
-    following = f"{path}?size=1000"
-    while following:
+    next_page = f"{path}?size=1000"
+    while next_page:
         try:
-            page = client.request(client.urls[0], following)
+            page = client.request(client.urls[0], next_page)
         except FailedError as error:
             if error.status == http.HTTPStatus.NOT_FOUND and not entities:
                 return []
             raise
         entities += page["data"]
-        following = page.get("next") or ""
+        next_page = page.get("next") or ""
     return entities
 
 
 def take(client: Client, steps: Iterable[Step], clock: Clock = REAL) -> None:
-    """Carry steps out. Raises AbsentError or FailedError, which names the entity."""
+    """Execute the steps. Raises AbsentError, or FailedError with the name of the entity."""
     for step in steps:
         if step.wait:
             clock.sleep(HEARD)
@@ -118,24 +120,24 @@ def take(client: Client, steps: Iterable[Step], clock: Clock = REAL) -> None:
 
 
 def bring(client: Client, text: bytes, seconds: float, clock: Clock = REAL) -> Plan:
-    """Let Kong have what a text declares, and return what was done.
+    """Sync Kong to a declarative configuration, and return the plan that was applied.
 
-    seconds: for which the database may be away. Raises Failed, without the credentials that Kong may have quoted.
+    seconds: how long the database may be unavailable. Raises Failed, with any credentials in Kong's error masked.
     """
-    end, document, first = clock.now() + seconds, json.loads(text), None
+    deadline, document, first_plan = clock.now() + seconds, json.loads(text), None
     while True:
         try:
-            made = plan(document, held(client))
-            first = first or made
-            take(client, made.steps, clock)
-            written = {step.kind for step in made.steps if step.body is not None}
-            take(client, marks(made, held(client, written)) if written else ())
+            current_plan = plan(document, held(client))
+            first_plan = first_plan or current_plan
+            take(client, current_plan.steps, clock)
+            written = {step.kind for step in current_plan.steps if step.body is not None}
+            take(client, marks(current_plan, held(client, written)) if written else ())
         except (AbsentError, FailedError) as error:
-            refused = isinstance(error, FailedError) and error.status < http.HTTPStatus.INTERNAL_SERVER_ERROR
-            if (refused and not former(error)) or clock.now() >= end:
+            rejected = isinstance(error, FailedError) and error.status < http.HTTPStatus.INTERNAL_SERVER_ERROR
+            if (rejected and not former(error)) or clock.now() >= deadline:
                 raise Failed(mask(str(error), [text])) from None
             clock.sleep(1)
         else:
-            if first.steps:
+            if first_plan.steps:
                 clock.sleep(HEARD)
-            return first
+            return first_plan

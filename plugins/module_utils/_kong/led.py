@@ -1,10 +1,10 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Kongs that get from others what they serve: control planes, which have the database, tell data planes.
+"""Kong's hybrid mode: control planes use the database and push the configuration to data planes.
 
-A data plane tells nobody what it has but its upstreams. So the control planes have one more, which nobody asks for,
-with the sum of what is declared. It is written last: who has it has all that came before.
+Upstreams are the only configuration that a data plane exposes. Control planes therefore get an unused marker upstream
+with the hash of the declared configuration. It is written last, so a data plane that has it has all earlier changes.
 """
 
 from __future__ import annotations
@@ -20,20 +20,20 @@ NAME = f"{MARK}declared"
 
 
 def marked(text: bytes) -> bytes:
-    """Return a declarative configuration with its mark."""
+    """Return a declarative configuration with the marker upstream added."""
     document = json.loads(text)
-    mark = {"name": NAME, "targets": [{"target": "127.0.0.1:1", "tags": [sum_of(text)]}]}
-    return json.dumps({**document, "upstreams": [*document.get("upstreams", ()), mark]}).encode()
+    marker = {"name": NAME, "targets": [{"target": "127.0.0.1:1", "tags": [sum_of(text)]}]}
+    return json.dumps({**document, "upstreams": [*document.get("upstreams", ()), marker]}).encode()
 
 
 def lacks(client: Client, text: bytes) -> str:
-    """Say why a data plane does not serve what is declared. Raises AbsentError or FailedError."""
+    """Return why a data plane is out of sync, or an empty string. Raises AbsentError or FailedError."""
     try:
-        found = client.request(client.urls[0], f"/upstreams/{NAME}/targets")["data"]
+        targets = client.request(client.urls[0], f"/upstreams/{NAME}/targets")["data"]
     except FailedError as error:
         if error.status != HTTPStatus.NOT_FOUND:
             raise
-        found = []
-    if any(sum_of(text) in (target.get("tags") or ()) for target in found):
+        targets = []
+    if any(sum_of(text) in (target.get("tags") or ()) for target in targets):
         return ""
-    return "Kong serves another configuration than the declared one: no control plane has told it"
+    return "this Kong data plane has an outdated configuration: it has not received the update from a control plane"

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What a Kong without a database has loaded: one configuration, known by the MD5 sum of its text."""
+"""Kong in DB-less mode: it loads a single configuration, identified by the MD5 hash of its text."""
 
 from __future__ import annotations
 
@@ -22,43 +22,43 @@ from ansible_collections.holdfast.platform.plugins.module_utils._cluster.rest im
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
 from ansible_collections.holdfast.platform.plugins.module_utils._host.wait import REAL, Clock, until
 
-#: What Kong says while it is at work on another configuration.
+#: The status that Kong returns while it loads another configuration.
 BUSY = HTTPStatus.TOO_MANY_REQUESTS
-#: What a worker says that has a database, or none, for the moment that it takes to end.
+#: Errors from an old worker that is still shutting down after a switch to or from DB-less mode.
 _FORMER = ("when Kong is configured to not use a database", "when not using a database")
 
 
 def former(error: Exception) -> bool:
-    """Tell whether a worker has refused something that goes by the settings of before."""
-    return any(words in str(error) for words in _FORMER)
+    """Return whether the error comes from a worker that still runs with the previous settings."""
+    return any(message in str(error) for message in _FORMER)
 
 
 def sum_of(text: bytes) -> str:
-    """Return what Kong calls a configuration."""
+    """Return the hash by which Kong identifies a configuration."""
     return hashlib.md5(text, usedforsecurity=False).hexdigest()
 
 
 def read(client: Client, seconds: float = 0, clock: Clock = REAL) -> str:
-    """Return the sum of what is loaded; all zeros when nothing is.
+    """Return the hash of the loaded configuration, which is all zeros if none is loaded.
 
     seconds: how long to wait for the Admin API to accept connections. Raises AbsentError or FailedError.
     """
-    end = clock.now() + seconds
+    deadline = clock.now() + seconds
     while True:
         try:
             return str(client.request(client.urls[0], "/status").get("configuration_hash"))
         except AbsentError:
-            if clock.now() >= end:
+            if clock.now() >= deadline:
                 raise
             clock.sleep(1)
 
 
 def load(client: Client, text: bytes, seconds: float, clock: Clock = REAL) -> None:
-    """Give Kong a configuration, which it takes as a whole or not at all.
+    """Load a configuration into Kong, which applies it atomically.
 
-    Raises Failed, without the credentials that Kong may have quoted.
+    Raises Failed, with any credentials in Kong's error masked.
     """
-    end = clock.now() + seconds
+    deadline = clock.now() + seconds
     body = {"config": text.decode()}
     while True:
         try:
@@ -66,11 +66,11 @@ def load(client: Client, text: bytes, seconds: float, clock: Clock = REAL) -> No
         except FailedError as error:
             if error.status == HTTPStatus.NOT_MODIFIED:
                 return
-            if (error.status != BUSY and not former(error)) or clock.now() >= end:
+            if (error.status != BUSY and not former(error)) or clock.now() >= deadline:
                 raise Failed(mask(str(error), [text])) from None
             clock.sleep(1)
         except LostError as error:
-            _look(client, text, str(error), end - clock.now(), clock)
+            _look(client, text, str(error), deadline - clock.now(), clock)
             return
         except AbsentError as error:
             raise Failed(str(error)) from error
@@ -79,25 +79,24 @@ def load(client: Client, text: bytes, seconds: float, clock: Clock = REAL) -> No
 
 
 def _look(client: Client, text: bytes, why: str, seconds: float, clock: Clock) -> None:
-    """Find out what became of a configuration whose answer was lost. Raises Failed when it has not arrived."""
+    """Wait for a configuration to load after the response was lost. Raises Failed if it does not load."""
 
-    def missing() -> str:
+    def load_problem() -> str:
         try:
             return "" if read(client) == sum_of(text) else why
         except (AbsentError, FailedError) as error:
             return str(error)
 
-    if reason := until(missing, max(seconds, 10), 1, clock):
-        raise Failed(f"the configuration has not arrived: {reason}")
+    if reason := until(load_problem, max(seconds, 10), 1, clock):
+        raise Failed(f"the configuration was not loaded: {reason}")
 
 
 def unserved(client: Client, text: bytes) -> Iterator[str]:
-    """Name the upstreams of a configuration of whose targets none serves. Raises AbsentError or FailedError."""
+    """Yield the names of the upstreams that have no healthy target. Raises AbsentError or FailedError."""
     upstreams: list[Mapping[str, Any]] = json.loads(text).get("upstreams", [])
-    for name in (str(one["name"]) for one in upstreams):
+    for name in (str(upstream["name"]) for upstream in upstreams):
         path = f"/upstreams/{quote(name, safe='')}/health?balancer_health=1"
-        found = (
-            client.request(client.urls[0], path).get("data") or {}
-        )  # none where no worker could use the configuration
-        if found.get("health") != "HEALTHY":
+        # The response has no data if no worker could apply the configuration.
+        health = client.request(client.urls[0], path).get("data") or {}
+        if health.get("health") != "HEALTHY":
             yield name

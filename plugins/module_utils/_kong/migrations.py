@@ -1,10 +1,10 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The schema of Kong's database, which each version brings up to date in steps: `up` before its members start, and
-`finish`, which older members can't live with, after the last of them has it.
+"""Migrations of Kong's database schema.
 
-https://developer.konghq.com/gateway/upgrade/ has the order.
+`up` runs before the first member of a new version starts. `finish` breaks older members, so it runs after the last
+member is upgraded. https://developer.konghq.com/gateway/upgrade/ describes the order.
 """
 
 from __future__ import annotations
@@ -16,7 +16,7 @@ from dataclasses import dataclass
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Done, Failed
 from ansible_collections.holdfast.platform.plugins.module_utils._host.wait import REAL, Clock
 
-#: Seconds for which a step that was killed keeps the others out, and what Kong says meanwhile.
+#: Seconds for which a killed migration still holds the lock, and Kong's messages while the lock is held.
 LOCKED = 60
 BUSY = ("another node is performing database changes", "timeout")
 
@@ -25,7 +25,7 @@ Ask = Callable[[str], Done]
 
 @dataclass(frozen=True)
 class Schema:
-    """What `kong migrations status` tells. new: steps that this version brings; pending: steps that `finish` ends."""
+    """The result of `kong migrations status`. new: `up` has migrations to run; pending: `finish` has."""
 
     empty: bool
     new: bool = False
@@ -33,47 +33,49 @@ class Schema:
 
 
 def read(text: str) -> Schema:
-    """Read what `kong migrations status` prints: an object, after what else it has to say. Raises Failed."""
+    """Parse the output of `kong migrations status`: a JSON object after any log lines. Raises Failed."""
     for line in reversed(text.splitlines()):
         if line.startswith("{"):
-            found = json.loads(line)
+            status = json.loads(line)
             return Schema(
-                empty=bool(found.get("needs_bootstrap")),
-                new=bool(found.get("new_migrations")),
-                pending=bool(found.get("pending_migrations")),
+                empty=bool(status.get("needs_bootstrap")),
+                new=bool(status.get("new_migrations")),
+                pending=bool(status.get("pending_migrations")),
             )
-    raise Failed(f"kong migrations status: no answer in {text[-500:]!r}")
+    raise Failed(f"kong migrations status: no JSON object in the output {text[-500:]!r}")
 
 
 def step(schema: Schema, *, finish: bool) -> str:
-    """Return the next step, empty when there is none. finish: all members have this version."""
+    """Return the next command, or an empty string if there is none. finish: all members run this version."""
     if schema.empty:
         return "bootstrap"
     if schema.new:
-        return "finish" if schema.pending else "up"  # Kong refuses `up` as long as an older one is not finished
+        return "finish" if schema.pending else "up"  # Kong refuses `up` while an earlier migration is pending
     return "finish" if schema.pending and finish else ""
 
 
 def bring(ask: Ask, *, finish: bool, seconds: float, clock: Clock = REAL) -> tuple[list[str], Schema]:
-    """Take the steps that are due, and return them with what came of them.
+    """Run the required migration commands, and return them with the resulting schema status.
 
-    ask: runs `kong migrations` with a command. One that was killed in between goes on; what it held is free after a
-    minute. Raises Failed.
+    ask: runs a `kong migrations` command. A killed migration is resumed; its lock expires after a minute.
+    Raises Failed.
     """
-    end, taken = clock.now() + seconds, list[str]()
-    while due := step(schema := read(ask("status").out), finish=finish):
+    deadline, executed = clock.now() + seconds, list[str]()
+    while command := step(schema := read(ask("status").out), finish=finish):
         try:
-            said = ask(due).out
+            output = ask(command).out
         except Failed as error:
-            said = str(error)
-            if not any(word in said for word in BUSY):
+            output = str(error)
+            if not any(message in output for message in BUSY):
                 raise
-        if any(word in said for word in BUSY):
-            if clock.now() >= end:
-                raise Failed(f"kong migrations {due}: somebody else is at work on the database since {seconds:g} s")
+        if any(message in output for message in BUSY):
+            if clock.now() >= deadline:
+                raise Failed(f"kong migrations {command}: another migration still holds the lock after {seconds:g} s")
             clock.sleep(2)
             continue
-        if taken[-2:] == [due, due]:
-            raise Failed(f"kong migrations {due}: done, and due again: {said[-500:]}")
-        taken.append(due)
-    return taken, schema
+        if executed[-2:] == [command, command]:
+            raise Failed(
+                f"kong migrations {command}: completed, but Kong still reports it as required: {output[-500:]}"
+            )
+        executed.append(command)
+    return executed, schema

@@ -1,13 +1,13 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What a Kong with a database has to create, change and delete to serve what a file declares.
+"""Plan the creates, updates and deletes that sync a database-backed Kong to a declarative configuration.
 
-An entity that was declared bears a tag, the sum of what was declared and of what Kong made of it, defaults included. So
-a change of either is found, whoever made it, and what people made beside it is told apart. Nothing here talks.
+Each managed entity has a tag with a hash of both its declared and its stored form, including defaults. The tag reveals
+any change to either form, and distinguishes managed entities from manually created ones. This module does no I/O.
 
-Kong serves each write by itself, and rebuilds its router and its plugins on separate timers. So the order of the steps
-keeps a route from being served without its plugins, also when a run is interrupted after any of them.
+Kong applies each write separately, and rebuilds its router and its plugins on separate timers. The steps are ordered
+so that a route is never served without its plugins, even if a run is interrupted after any step.
 """
 
 from __future__ import annotations
@@ -19,12 +19,12 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from typing import Any
 
-#: What the tag begins with, and what it is until the sum is known.
+#: The prefix of the tag, and the placeholder tag that is used until the hash is known.
 MARK = "holdfast-"
 UNFINISHED = f"{MARK}unfinished"
-#: The upstream whose target is written or deleted after all else.
+#: The upstream whose target is written or deleted last.
 LAST = f"upstream {MARK}declared"
-#: What Kong changes by itself.
+#: Fields that Kong changes on its own.
 _VOLATILE = ("created_at", "updated_at", "tags")
 
 Entity = Mapping[str, Any]
@@ -32,10 +32,10 @@ Entity = Mapping[str, Any]
 
 @dataclass(frozen=True)
 class Kind:
-    """One of Kong's kinds of entities.
+    """A Kong entity type.
 
-    path: where the Admin API has them; title: what people call one; key: what only one of them can have, in which an
-    entity that it belongs to is named by its kind in the singular.
+    path: its Admin API path; title: its name in messages; key: the fields that identify an entity, where a parent is
+    named by its kind in the singular.
     """
 
     path: str
@@ -43,7 +43,7 @@ class Kind:
     key: tuple[str, ...] = ("name",)
 
 
-#: In the order in which they need each other.
+#: In dependency order.
 KINDS = {
     "ca_certificates": Kind("ca_certificates", "CA certificate", ("cert",)),
     "certificates": Kind("certificates", "certificate", ("id",)),
@@ -55,23 +55,23 @@ KINDS = {
     "consumers": Kind("consumers", "consumer", ("username",)),
     "acls": Kind("acls", "group", ("consumer", "group")),
     "keyauth_credentials": Kind("key-auths", "key", ("key",)),
-    "basicauth_credentials": Kind("basic-auths", "basic-auth login", ("username",)),
-    "hmacauth_credentials": Kind("hmac-auths", "hmac-auth login", ("username",)),
-    "jwt_secrets": Kind("jwts", "jwt login", ("key",)),
+    "basicauth_credentials": Kind("basic-auths", "basic-auth credential", ("username",)),
+    "hmacauth_credentials": Kind("hmac-auths", "hmac-auth credential", ("username",)),
+    "jwt_secrets": Kind("jwts", "jwt credential", ("key",)),
     "oauth2_credentials": Kind("oauth2", "oauth2 client", ("client_id",)),
     "plugins": Kind("plugins", "plugin", ("name", "service", "route", "consumer")),
 }
-#: Entities that others can belong to, by what these call them.
+#: The kinds that can be parents, by the name of the field that references them.
 PARENTS = {"service": "services", "route": "routes", "consumer": "consumers", "upstream": "upstreams"}
 _OF = {kind: field for field, kind in PARENTS.items()}
 
 
 @dataclass(frozen=True)
 class Step:
-    """A request to the Admin API: PUT, POST or DELETE. name: for people, without credentials.
+    """An Admin API request: PUT, POST or DELETE. name: the entity's display name, without credentials.
 
     wait: whether all members must have the earlier steps in effect before this one is sent.
-    disables: whether it writes a route that serves nothing.
+    disables: whether the step writes a disabled route.
     """
 
     method: str
@@ -86,10 +86,10 @@ class Step:
 
 @dataclass(frozen=True)
 class Plan:
-    """What to do, in its order, and what people made by hand, which stays.
+    """The ordered steps, and the manually created entities (`others`), which are kept.
 
-    wanted: what is declared, by kind and identity.
-    kept: what is no longer declared, but stays for the sake of `others`.
+    wanted: the declared entities, by kind and ID.
+    kept: entities that are no longer declared, but are kept because `others` depend on them.
     """
 
     steps: Sequence[Step]
@@ -99,70 +99,83 @@ class Plan:
 
 
 def flat(document: Mapping[str, Any]) -> dict[str, list[dict[str, Any]]]:
-    """Take a declarative configuration apart: entities by kind, each with the names of those that it belongs to."""
-    found: dict[str, list[dict[str, Any]]] = {kind: [] for kind in KINDS}
+    """Flatten a declarative configuration into entities by kind, each with the names of its parents."""
+    entities: dict[str, list[dict[str, Any]]] = {kind: [] for kind in KINDS}
 
-    def take(kind: str, entity: Entity, owner: Mapping[str, str]) -> None:
-        own = {key: value for key, value in entity.items() if key not in KINDS}
-        found[kind].append({**own, **owner})
+    def collect(kind: str, entity: Entity, owner: Mapping[str, str]) -> None:
+        fields = {key: value for key, value in entity.items() if key not in KINDS}
+        entities[kind].append({**fields, **owner})
         name = str(entity.get(KINDS[kind].key[0]))
-        for below in (other for other in KINDS if other in entity):
-            if kind in _OF and isinstance(entity[below], list) and all(isinstance(one, dict) for one in entity[below]):
-                for one in entity[below]:
-                    take(below, one, {_OF[kind]: name})
+        for child_kind in (other for other in KINDS if other in entity):
+            if (
+                kind in _OF
+                and isinstance(entity[child_kind], list)
+                and all(isinstance(item, dict) for item in entity[child_kind])
+            ):
+                for item in entity[child_kind]:
+                    collect(child_kind, item, {_OF[kind]: name})
             else:
-                found[kind][-1][below] = entity[below]  # a service's ca_certificates, which are identities
+                entities[kind][-1][child_kind] = entity[child_kind]  # a service's ca_certificates, which are IDs
 
-    for kind in (one for one in KINDS if one in document):
-        for one in document[kind]:
-            take(kind, one, {})
-    return found
+    for kind in (item for item in KINDS if item in document):
+        for item in document[kind]:
+            collect(kind, item, {})
+    return entities
 
 
 def plan(document: Mapping[str, Any], held: Mapping[str, Sequence[Entity]]) -> Plan:
-    """Compare a declarative configuration with the entities that Kong has, by kind as the Admin API gives them."""
-    steps, wanted, taken = list[Step](), dict[tuple[str, str], Entity](), dict[str, str]()
+    """Compare a declarative configuration with Kong's current entities, grouped by kind as in the Admin API."""
+    steps, desired, id_map = list[Step](), dict[tuple[str, str], Entity](), dict[str, str]()
     identities: dict[tuple[str, str], str] = {}
-    names = {one["id"]: _name(kind, one, {}) for kind in _OF for one in held.get(kind, ())}
+    names = {entity["id"]: _name(kind, entity, {}) for kind in _OF for entity in held.get(kind, ())}
     declared = flat(document)
-    for kind, about in KINDS.items():
-        known = {_key(about, one): one for one in held.get(kind, ())}
-        for given in declared[kind]:
-            body = _resolved(given, identities, taken)
-            there = known.get(_key(about, body))
-            identity = there["id"] if there else body.get("id") or _identity(kind, _key(about, body))
+    for kind, kind_info in KINDS.items():
+        existing_by_key = {_key(kind_info, entity): entity for entity in held.get(kind, ())}
+        for declaration in declared[kind]:
+            body = _resolved(declaration, identities, id_map)
+            current = existing_by_key.get(_key(kind_info, body))
+            identity = current["id"] if current else body.get("id") or _identity(kind, _key(kind_info, body))
             if "id" in body:
-                taken[body["id"]] = identity
+                id_map[body["id"]] = identity
             body["id"] = identity
             if kind in _OF:
-                identities[kind, str(body[about.key[0]])] = identity
+                identities[kind, str(body[kind_info.key[0]])] = identity
                 names[identity] = _name(kind, body, {})
-            wanted[kind, identity] = body
-            if there is None or mark(body, there) not in (there.get("tags") or ()):
-                method = "PUT" if there or kind != "targets" else "POST"
+            desired[kind, identity] = body
+            if current is None or mark(body, current) not in (current.get("tags") or ()):
+                method = "PUT" if current or kind != "targets" else "POST"
                 steps.append(_step(method, kind, body, names, {**body, "tags": [*_own(body), UNFINISHED]}))
-    undeclared = [(kind, one) for kind in KINDS for one in held.get(kind, ()) if (kind, one["id"]) not in wanted]
-    obsolete = [(kind, one) for kind, one in undeclared if _is_ours(one)]
-    others = [(kind, one) for kind, one in undeclared if not _is_ours(one)]
-    needed = _needed(obsolete, others)
-    gone = [_step("DELETE", kind, one, names) for kind, one in reversed(obsolete) if one["id"] not in needed]
-    # A plugin needs its route to exist, and a deleted route takes its plugins along.
-    existing = {one["id"] for one in held.get("routes", ())}
-    with_plugins = {_parent(one, "route") for (kind, _), one in wanted.items() if kind == "plugins"}
-    new = [one for (kind, key), one in wanted.items() if kind == "routes" and key in with_plugins - existing]
-    old = [one for kind, one in obsolete if kind == "routes" and one.get("service")]
+    undeclared = [
+        (kind, entity) for kind in KINDS for entity in held.get(kind, ()) if (kind, entity["id"]) not in desired
+    ]
+    obsolete = [(kind, entity) for kind, entity in undeclared if _is_ours(entity)]
+    unmanaged = [(kind, entity) for kind, entity in undeclared if not _is_ours(entity)]
+    needed = _needed(obsolete, unmanaged)
+    delete_steps = [
+        _step("DELETE", kind, entity, names) for kind, entity in reversed(obsolete) if entity["id"] not in needed
+    ]
+    # A plugin requires its route to exist, and deleting a route also deletes its plugins.
+    existing = {entity["id"] for entity in held.get("routes", ())}
+    with_plugins = {_parent(entity, "route") for (kind, _), entity in desired.items() if kind == "plugins"}
+    new = [entity for (kind, key), entity in desired.items() if kind == "routes" and key in with_plugins - existing]
+    old = [entity for kind, entity in obsolete if kind == "routes" and entity.get("service")]
     return Plan(
-        _ordered(steps, [_disable(one, names) for one in new], [_disable(one, names) for one in old], gone),
-        [_name(kind, one, names) for kind, one in others],
-        wanted,
-        [_name(kind, one, names) for kind, one in obsolete if one["id"] in needed],
+        _ordered(
+            steps,
+            [_disable(entity, names) for entity in new],
+            [_disable(entity, names) for entity in old],
+            delete_steps,
+        ),
+        [_name(kind, entity, names) for kind, entity in unmanaged],
+        desired,
+        [_name(kind, entity, names) for kind, entity in obsolete if entity["id"] in needed],
     )
 
 
 def _ordered(writes: Sequence[Step], new: Sequence[Step], old: Sequence[Step], gone: Sequence[Step]) -> list[Step]:
-    """Put the steps into three phases: all but routes, then routes, then deletions.
+    """Sort the steps into three phases: everything except routes, then routes, then deletions.
 
-    new, old: the steps that create routes disabled, and that disable those which are removed.
+    new: steps that create routes in a disabled state. old: steps that disable removed routes.
     """
     first = [step for step in writes if step.kind not in ("routes", "plugins")]
     first += [*new, *(step for step in writes if step.kind == "plugins")]
@@ -172,56 +185,58 @@ def _ordered(writes: Sequence[Step], new: Sequence[Step], old: Sequence[Step], g
         routes[0] = replace(routes[0], wait=True)
     if any(step.kind in ("plugins", "routes") for step in deletions):
         deletions[0] = replace(deletions[0], wait=True)
-    # Stable: all else keeps its order.
+    # The other steps keep their order.
     last = [step for step in first if step.name.endswith(f" of {LAST}")]
     last += [step for step in deletions if step.name.endswith(LAST)]
     return [step for step in (*first, *routes, *deletions) if step not in last] + last
 
 
 def _disable(route: Entity, names: Mapping[str, str]) -> Step:
-    """Return the step that leaves a route without a service, and with a match that no real request has.
+    """Return a step that disables a route: it removes the service and sets a rule that no real request matches.
 
-    Routes have no `enabled`. The protocols stay, because Kong compares them with those of the route's plugins.
+    Routes have no `enabled` field. The protocols are kept because Kong checks them against the route's plugins.
     """
-    protocols, nowhere = route.get("protocols") or ["http", "https"], [f"{route['id']}.invalid"]
+    protocols, invalid_hosts = route.get("protocols") or ["http", "https"], [f"{route['id']}.invalid"]
     if protocols[0] in ("tcp", "tls", "udp"):
         match: dict[str, Any] = {"destinations": [{"ip": "192.0.2.0", "port": 1}]}
     else:
-        match = {"snis" if protocols[0] == "tls_passthrough" else "hosts": nowhere}
+        match = {"snis" if protocols[0] == "tls_passthrough" else "hosts": invalid_hosts}
     body = {"id": route["id"], "name": route.get("name"), "service": None, "protocols": protocols, **match}
     step = _step("PUT", "routes", route, names, {**body, "strip_path": False, "tags": [*_own(route), UNFINISHED]})
     return replace(step, disables=True)
 
 
 def _needed(obsolete: Sequence[tuple[str, Entity]], others: Sequence[tuple[str, Entity]]) -> set[str]:
-    """Return the identities of the obsolete entities that stay because entities of others depend on them.
+    """Return the IDs of the obsolete entities that must be kept because unmanaged entities depend on them.
 
-    Kong deletes a consumer's credentials and an entity's plugins with it. A service or consumer that stays keeps
-    its plugins and groups, or it would be unprotected. A route that stays is disabled, and needs nothing.
+    Kong cascades deletes to a consumer's credentials and to an entity's plugins. A retained service or consumer keeps
+    its plugins and groups, or it would be unprotected. A retained route is disabled and has no dependencies.
     """
     needed = set[str]()
-    staying = [one for _, one in others]
-    while staying:
-        ids, hosts = {one["id"] for one in staying}, {one.get("host") for one in staying}
-        used = {_parent(one, field) for one in staying for field in (*PARENTS, "certificate", "client_certificate")}
-        used |= {identity for one in staying for identity in one.get("ca_certificates") or ()}
-        found = [
-            (kind, one)
-            for kind, one in obsolete
-            if one["id"] not in needed
+    retained = [entity for _, entity in others]
+    while retained:
+        ids, hosts = {entity["id"] for entity in retained}, {entity.get("host") for entity in retained}
+        used = {
+            _parent(entity, field) for entity in retained for field in (*PARENTS, "certificate", "client_certificate")
+        }
+        used |= {identity for entity in retained for identity in entity.get("ca_certificates") or ()}
+        dependencies = [
+            (kind, entity)
+            for kind, entity in obsolete
+            if entity["id"] not in needed
             and (
-                one["id"] in used
-                or (kind == "upstreams" and one["name"] in hosts)
-                or (kind in ("plugins", "acls", "targets") and any(_parent(one, field) in ids for field in PARENTS))
+                entity["id"] in used
+                or (kind == "upstreams" and entity["name"] in hosts)
+                or (kind in ("plugins", "acls", "targets") and any(_parent(entity, field) in ids for field in PARENTS))
             )
         ]
-        needed |= {one["id"] for _, one in found}
-        staying = [one for kind, one in found if kind != "routes"]
+        needed |= {entity["id"] for _, entity in dependencies}
+        retained = [entity for kind, entity in dependencies if kind != "routes"]
     return needed
 
 
 def _parent(entity: Entity, field: str) -> str:
-    """Return the identity of the entity that a field refers to; empty if it refers to none."""
+    """Return the ID of the entity that a field references, or an empty string."""
     return str(entity[field]["id"]) if isinstance(entity.get(field), Mapping) else ""
 
 
@@ -229,47 +244,47 @@ def _is_ours(entity: Entity) -> bool:
     return any(tag.startswith(MARK) for tag in entity.get("tags") or ())
 
 
-def _resolved(given: Entity, identities: Mapping[tuple[str, str], str], taken: Mapping[str, str]) -> dict[str, Any]:
-    """Return an entity with the identities of those that it belongs to, and of the authorities that it trusts."""
-    body = dict(given)
+def _resolved(entity: Entity, identities: Mapping[tuple[str, str], str], taken: Mapping[str, str]) -> dict[str, Any]:
+    """Return an entity with the references to its parents and trusted CAs resolved to IDs."""
+    body = dict(entity)
     for field, parent in PARENTS.items():
         if isinstance(body.get(field), str):
             body[field] = {"id": identities[parent, body[field]]}
     if "ca_certificates" in body:
-        body["ca_certificates"] = [taken.get(one, one) for one in body["ca_certificates"]]
+        body["ca_certificates"] = [taken.get(ca_id, ca_id) for ca_id in body["ca_certificates"]]
     return body
 
 
 def marks(made: Plan, held: Mapping[str, Sequence[Entity]]) -> Iterator[Step]:
-    """Return what marks the entities that a plan wrote, once Kong has them."""
+    """Yield the steps that tag the entities written by a plan, after Kong has stored them."""
     written = {(step.kind, step.identity) for step in made.steps if step.body is not None and not step.disables}
     for kind in KINDS:
-        for one in held.get(kind, ()):
-            if (kind, one["id"]) in written:
-                body = made.wanted[kind, one["id"]]
-                yield _step("PATCH", kind, one, {}, {"tags": [*_own(body), mark(body, one)]})
+        for entity in held.get(kind, ()):
+            if (kind, entity["id"]) in written:
+                body = made.wanted[kind, entity["id"]]
+                yield _step("PATCH", kind, entity, {}, {"tags": [*_own(body), mark(body, entity)]})
 
 
 def mark(declared: Entity, stored: Entity) -> str:
-    """Return the tag of an entity that is as it was declared."""
-    kept = {key: value for key, value in stored.items() if key not in _VOLATILE}
-    text = json.dumps([declared, kept, _own(stored)], sort_keys=True, separators=(",", ":"))
+    """Return the tag of an entity that matches its declaration."""
+    stable_fields = {key: value for key, value in stored.items() if key not in _VOLATILE}
+    text = json.dumps([declared, stable_fields, _own(stored)], sort_keys=True, separators=(",", ":"))
     return MARK + hashlib.sha256(text.encode()).hexdigest()[:40]
 
 
 def _own(entity: Entity) -> list[str]:
-    """Return the tags that are the site's."""
+    """Return the user-defined tags."""
     return sorted(tag for tag in entity.get("tags") or () if not tag.startswith(MARK))
 
 
-def _key(about: Kind, entity: Entity) -> str:
-    """Return what tells an entity from the others of its kind."""
-    values = [entity.get(field) for field in about.key]
-    return json.dumps([one["id"] if isinstance(one, Mapping) else str(one or "").strip() for one in values])
+def _key(kind_info: Kind, entity: Entity) -> str:
+    """Return the key that identifies an entity within its kind."""
+    values = [entity.get(field) for field in kind_info.key]
+    return json.dumps([value["id"] if isinstance(value, Mapping) else str(value or "").strip() for value in values])
 
 
 def _identity(kind: str, key: str) -> str:
-    """Return the same identity in each run, which tells nothing of the key."""
+    """Return a deterministic ID that does not reveal the key."""
     return str(uuid.UUID(bytes=hashlib.sha256(f"{kind} {key}".encode()).digest()[:16], version=4))
 
 
@@ -280,17 +295,17 @@ def _step(method: str, kind: str, entity: Entity, names: Mapping[str, str], body
 
 
 def _name(kind: str, entity: Entity, names: Mapping[str, str]) -> str:
-    """Return what people call an entity. What could be a credential is left out."""
-    about = KINDS[kind]
-    shown = "" if kind in ("ca_certificates", "certificates", "keyauth_credentials") else entity.get(about.key[-1])
+    """Return the display name of an entity, omitting anything that could be a credential."""
+    kind_info = KINDS[kind]
+    label = "" if kind in ("ca_certificates", "certificates", "keyauth_credentials") else entity.get(kind_info.key[-1])
     if kind == "plugins":
-        shown = entity.get("name")
+        label = entity.get("name")
     owners = [names.get(entity[field]["id"], "") for field in PARENTS if isinstance(entity.get(field), Mapping)]
-    whole = f"{about.title} {shown or entity['id']}" if kind != "keyauth_credentials" else about.title
-    return " of ".join([whole, *filter(None, owners)])
+    full_name = f"{kind_info.title} {label or entity['id']}" if kind != "keyauth_credentials" else kind_info.title
+    return " of ".join([full_name, *filter(None, owners)])
 
 
 def told(steps: Iterable[Step]) -> list[str]:
-    """Return what a run says of its steps."""
+    """Describe the steps for the module's result."""
     verbs = {"PUT": "write", "POST": "write", "DELETE": "delete"}
     return [f"{'disable' if step.disables else verbs[step.method]} {step.name}" for step in steps]

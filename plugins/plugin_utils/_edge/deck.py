@@ -1,10 +1,10 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""decK files, converted to the declarative format that Kong itself reads.
+"""Convert decK files to Kong's native declarative format.
 
-The two formats differ in how entities refer to each other, and decK has variables and metadata of its own. The result
-has one list for each kind of entity, and every reference is by name, except those to certificates.
+The two formats differ in how entities reference each other, and decK has its own variables and metadata. The result
+has one list for each entity kind. All references are by name, except those to certificates.
 """
 
 from __future__ import annotations
@@ -36,33 +36,37 @@ _VARIABLE = re.compile(r'\$\{\{-?\s*env\s+"(\w+)"\s*(?:\|\s*(toInt|toFloat|toBoo
 def merged(declared: Entities, files: Iterable[Mapping[str, Any]], variables: Mapping[str, Any]) -> Entities:
     """Return Kong's entities with those of decK files added. files: {file, content}; variables: `kong_deck_env`.
 
-    :raises InvalidError: a file has what cannot be converted, repeats an entity, or refers to a missing one.
+    :raises InvalidError: a file has unsupported content, duplicates an entity, or references a missing one.
     """
-    found = [entry for one in files for entry in _read(str(one["file"]), one["content"], variables)]
-    known = flat(declared)
-    names = {(kind, one[KINDS[kind].key[0]]): one[KINDS[kind].key[0]] for kind in _FIELDS for one in known[kind]}
-    for _, _, kind, one in found:
+    entries = [entry for item in files for entry in _read(str(item["file"]), item["content"], variables)]
+    inventory_entities = flat(declared)
+    names = {
+        (kind, item[KINDS[kind].key[0]]): item[KINDS[kind].key[0]]
+        for kind in _FIELDS
+        for item in inventory_entities[kind]
+    }
+    for _, _, kind, item in entries:
         if kind in _FIELDS:
-            name = one[KINDS[kind].key[0]]
-            names |= {(kind, name): name, (kind, one.get("id", name)): name}
-    made = {kind: list(entities) for kind, entities in declared.items()}
-    sources = {_key(kind, one): "the inventory" for kind in KINDS for one in known[kind]}
-    for file, key, kind, given in found:
-        one = _linked(given, names, file, key)
-        if _key(kind, one) == _key("plugins", {"name": "prometheus"}):
+            name = item[KINDS[kind].key[0]]
+            names |= {(kind, name): name, (kind, item.get("id", name)): name}
+    result = {kind: list(entities) for kind, entities in declared.items()}
+    sources = {_key(kind, item): "the inventory" for kind in KINDS for item in inventory_entities[kind]}
+    for file, key, kind, raw_entity in entries:
+        item = _linked(raw_entity, names, file, key)
+        if _key(kind, item) == _key("plugins", {"name": "prometheus"}):
             # The role enables this plugin itself, for its metrics.
-            own = next((plugin for plugin in made["plugins"] if plugin["name"] == "prometheus"), {})
-            made["plugins"] = [plugin for plugin in made["plugins"] if plugin is not own]
-            one["config"] = {**own.get("config", {}), **one.get("config", {})}
-        elif _key(kind, one) in sources:
-            raise _refused(file, key, f"is also declared in {sources[_key(kind, one)]}", "keep one of them")
-        sources[_key(kind, one)] = file
-        made.setdefault(kind, []).append(one)
-    return made
+            builtin_plugin = next((plugin for plugin in result["plugins"] if plugin["name"] == "prometheus"), {})
+            result["plugins"] = [plugin for plugin in result["plugins"] if plugin is not builtin_plugin]
+            item["config"] = {**builtin_plugin.get("config", {}), **item.get("config", {})}
+        elif _key(kind, item) in sources:
+            raise _refused(file, key, f"is also declared in {sources[_key(kind, item)]}", "keep one of them")
+        sources[_key(kind, item)] = file
+        result.setdefault(kind, []).append(item)
+    return result
 
 
 def _refused(file: str, key: str, reason: str, fix: str) -> InvalidError:
-    """Values are never shown: decK files hold credentials."""
+    """Return an error without the value, because decK files contain credentials."""
     return InvalidError([Problem(file, key, None, reason, fix)])
 
 
@@ -79,7 +83,7 @@ def _read(file: str, document: Any, variables: Mapping[str, Any]) -> Iterator[tu
     if isinstance(info, Mapping) and info.get("defaults"):
         raise _refused(file, "_info.defaults", "is not supported", "set these values on the entities")
     if document.get("_transform") is False:
-        raise _refused(file, "_transform", "false is not supported", "remove it, and give passwords in clear")
+        raise _refused(file, "_transform", "false is not supported", "remove it, and use plaintext passwords")
     for kind, entities in document.items():
         if kind in KINDS:
             for entry in _entities(kind, _substituted(entities, variables, file, kind), {}, file, kind):
@@ -89,11 +93,11 @@ def _read(file: str, document: Any, variables: Mapping[str, Any]) -> Iterator[tu
 
 
 def _substituted(value: Any, variables: Mapping[str, Any], file: str, key: str) -> Any:
-    """Replace `${{ env "DECK_X" }}`: left as it is, it would become a credential that anybody can guess."""
+    """Substitute `${{ env "DECK_X" }}`. Otherwise the literal text would become a guessable credential."""
     if isinstance(value, Mapping):
-        return {name: _substituted(one, variables, file, f"{key}.{name}") for name, one in value.items()}
+        return {name: _substituted(item, variables, file, f"{key}.{name}") for name, item in value.items()}
     if isinstance(value, list):
-        return [_substituted(one, variables, file, f"{key}[{number}]") for number, one in enumerate(value)]
+        return [_substituted(item, variables, file, f"{key}[{number}]") for number, item in enumerate(value)]
     if not isinstance(value, str) or "${{" not in value:
         return value
     if "${{" in _VARIABLE.sub("", value):
@@ -101,53 +105,55 @@ def _substituted(value: Any, variables: Mapping[str, Any], file: str, key: str) 
     for name, _ in _VARIABLE.findall(value):
         if variables.get(name) is None:
             raise _refused(file, key, f"{name} has no value", "set it in kong_deck_env")
-    if (whole := _VARIABLE.fullmatch(value)) and not isinstance(variables[whole[1]], str):
-        return variables[whole[1]]
-    if whole and whole[2]:
-        raise _refused(file, key, f"{whole[1]} is a string", "give it as a number or boolean in kong_deck_env")
-    return hidden.Hidden(_VARIABLE.sub(lambda found: str(variables[found[1]]), value))
+    if (full_match := _VARIABLE.fullmatch(value)) and not isinstance(variables[full_match[1]], str):
+        return variables[full_match[1]]
+    if full_match and full_match[2]:
+        raise _refused(file, key, f"{full_match[1]} is a string", "set it to a number or boolean in kong_deck_env")
+    return hidden.Hidden(_VARIABLE.sub(lambda match: str(variables[match[1]]), value))
 
 
 def _entities(
-    kind: str, given: Any, parent: Mapping[str, str], file: str, where: str
+    kind: str, items: Any, parent: Mapping[str, str], file: str, parent_key: str
 ) -> Iterator[tuple[str, str, dict[str, Any]]]:
-    """Yield key, kind and entity for a list of entities and for all that are nested in them."""
-    if not isinstance(given or [], list):
-        raise _refused(file, where, "must be a list", "write each entity after a dash")
-    for number, item in enumerate(given or []):
-        key, name = f"{where}[{number}]", KINDS[kind].key[0]
+    """Yield key, kind and entity for each entity in a list, including nested entities."""
+    if not isinstance(items or [], list):
+        raise _refused(file, parent_key, "must be a list", "start each entity with a dash")
+    for number, item in enumerate(items or []):
+        key, name = f"{parent_key}[{number}]", KINDS[kind].key[0]
         entity = {"name": item} if kind == "snis" and isinstance(item, str) else item
         if not isinstance(entity, Mapping):
             raise _refused(file, key, "must be a mapping", "write the entity's keys and values")
         dropped = ("created_at", "updated_at", "_comment", "_ignore", *_NESTED.get(kind, ()))
-        one = {field: value for field, value in entity.items() if field not in dropped and value is not None}
-        one = hidden.fields(kind, {**one, **parent})
-        if "config" in one:
-            one["config"] = hidden.settings(one["config"])
-        # Kong allows services and routes without a name. Here the name is the identity.
-        if name not in one and kind in ("services", "routes", "certificates"):
-            one[name] = one.get("id") or str(uuid.uuid5(uuid.NAMESPACE_OID, repr(sorted(one.items()))))
+        cleaned = {field: value for field, value in entity.items() if field not in dropped and value is not None}
+        cleaned = hidden.fields(kind, {**cleaned, **parent})
+        if "config" in cleaned:
+            cleaned["config"] = hidden.settings(cleaned["config"])
+        # Kong allows unnamed services and routes, but this code identifies entities by name.
+        if name not in cleaned and kind in ("services", "routes", "certificates"):
+            cleaned[name] = cleaned.get("id") or str(uuid.uuid5(uuid.NAMESPACE_OID, repr(sorted(cleaned.items()))))
         for field in (name, *(("group",) if kind == "acls" else ()), *(("target",) if kind == "targets" else ())):
-            if field not in one:
-                raise _refused(file, f"{key}.{field}", "missing", "give it; it identifies the entity")
-            one[field] = str(one[field]) if isinstance(one[field], int) else one[field]
-        if kind == "basicauth_credentials" and re.fullmatch("[0-9a-f]{40}", one.get("password", "")):
-            raise _refused(file, f"{key}.password", "is a hash from a dump", "give the password, as a decK variable")
-        yield key, kind, one
-        for below in _NESTED.get(kind, ()):
-            yield from _entities(below, entity.get(below), {_FIELDS[kind]: one[name]}, file, f"{key}.{below}")
+            if field not in cleaned:
+                raise _refused(file, f"{key}.{field}", "missing", "set it; it identifies the entity")
+            cleaned[field] = str(cleaned[field]) if isinstance(cleaned[field], int) else cleaned[field]
+        if kind == "basicauth_credentials" and re.fullmatch("[0-9a-f]{40}", cleaned.get("password", "")):
+            raise _refused(file, f"{key}.password", "is a hash from a dump", "pass the password in a decK variable")
+        yield key, kind, cleaned
+        for child_kind in _NESTED.get(kind, ()):
+            yield from _entities(
+                child_kind, entity.get(child_kind), {_FIELDS[kind]: cleaned[name]}, file, f"{key}.{child_kind}"
+            )
 
 
-def _linked(given: Mapping[str, Any], names: Mapping[tuple[str, Any], str], file: str, key: str) -> dict[str, Any]:
-    """Return an entity whose references, which decK writes as a name, an id or a mapping, are in one form."""
-    one = dict(given)
+def _linked(entity: Mapping[str, Any], names: Mapping[tuple[str, Any], str], file: str, key: str) -> dict[str, Any]:
+    """Return an entity with normalized references. decK writes a reference as a name, an ID or a mapping."""
+    result = dict(entity)
     for field, kind in {**PARENTS, "certificate": "certificates", "client_certificate": "certificates"}.items():
-        if field in one:
-            target = one[field]
+        if field in result:
+            target = result[field]
             if isinstance(target, Mapping):
                 target = target.get("name") or target.get("username") or target.get("id")
             if (name := names.get((kind, str(target)))) is None:
                 fix = "declare it in a decK file or in the inventory"
                 raise _refused(file, f"{key}.{field}", f"there is no {KINDS[kind].title} {target}", fix)
-            one[field] = {"id": name} if kind == "certificates" else name
-    return one
+            result[field] = {"id": name} if kind == "certificates" else name
+    return result

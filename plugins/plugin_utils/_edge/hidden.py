@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Marks the credentials in Kong's entities, so that diffs and error messages leave them out."""
+"""Mark the credentials in Kong's entities, so that they are redacted in diffs and error messages."""
 
 from __future__ import annotations
 
@@ -18,28 +18,28 @@ SECRETS = {
     "oauth2_credentials": ("client_secret",),
     "certificates": ("key", "key_alt"),
 }
-#: What a plugin's setting may be called that holds a credential, and what none looks like elsewhere.
+#: Names of plugin settings that may hold a credential, and plain words, which are safe to show in other settings.
 _SECRETIVE, _WORD = re.compile("auth|cred|key|pass|secret|token"), re.compile("[a-z_-]+")
 
 
 class Hidden(str):
-    """A text that nobody is shown."""
+    """A string that is redacted in all output."""
 
     __slots__ = ()
 
 
 def settings(value: Any, key: str = "") -> Any:
-    """Return a plugin's settings with all strings hidden, except for words such as `local`."""
+    """Return a plugin's settings with all strings marked as secret, except plain words such as `local`."""
     if isinstance(value, Mapping):
-        return {name: settings(one, str(name)) for name, one in value.items()}
+        return {name: settings(item, str(name)) for name, item in value.items()}
     if isinstance(value, (list, tuple)):
-        return [settings(one, key) for one in value]
+        return [settings(item, key) for item in value]
     if not isinstance(value, str) or (_WORD.fullmatch(value) and not _SECRETIVE.search(key)):
         return value
     return Hidden(value)
 
 
 def fields(kind: str, entity: Mapping[str, Any]) -> dict[str, Any]:
-    """Return an entity with its secret fields hidden."""
+    """Return an entity with its secret fields marked."""
     secret = SECRETS.get(kind, ())
     return {key: Hidden(value) if key in secret and value is not None else value for key, value in entity.items()}

@@ -1,9 +1,9 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What Kong serves, as people declare it, made into one declarative configuration of its own format.
+"""Convert the role's variables to a single configuration in Kong's declarative format.
 
-https://developer.konghq.com/gateway/db-less-mode/ has the format: entities in lists, what belongs to one inside of it.
+https://developer.konghq.com/gateway/db-less-mode/ describes the format: lists of entities with nested child entities.
 """
 
 from __future__ import annotations
@@ -23,74 +23,74 @@ from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets import 
 from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.model import Secret
 from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems import InvalidError, structure
 
-#: Seconds between two questions to a server, and for each answer.
+#: The interval and the timeout of active health checks, in seconds.
 INTERVAL, PATIENCE = 2, 2
-#: Statuses of a server that serves, one that asks for a login among them, and of one that is there at all.
+#: Healthy statuses for a probe path, including a login challenge, and for `/`, which only shows that a target is up.
 SERVES = [200, 302, 401]
 ANSWERS = [200, 204, 301, 302, 303, 307, 308, 400, 401, 403, 404, 405, 500]
-#: By a consumer's key: Kong's list of credentials, and what user and password are called there.
+#: By consumer key: Kong's credential list, and the names of its user and password fields.
 PAIRS = {
     "basic": ("basicauth_credentials", "username", "password"),
     "hmac": ("hmacauth_credentials", "username", "secret"),
     "jwt": ("jwt_secrets", "key", "secret"),
 }
 _CERTIFICATE = re.compile(r"-----BEGIN CERTIFICATE-----.+?-----END CERTIFICATE-----", re.DOTALL)
-#: Keys of a Kong service that follow from its name and from `service` or `to`.
+#: Keys of a Kong service that are derived from its name and from `service` or `to`.
 _DERIVED = ("name", "host", "protocol", "url")
 
 
 def configuration(
-    given: Mapping[str, Any], known: Known, read: Callable[[str], Secret], roots: str
+    variables: Mapping[str, Any], context: Known, read: Callable[[str], Secret], roots: str
 ) -> dict[str, list[dict[str, Any]]]:
-    """Return all entities, by Kong's names for their kinds, with credentials as `Hidden`.
+    """Return all entities, grouped by Kong's entity kinds, with credentials marked as `Hidden`.
 
-    given: the variables `kong_services`, `kong_consumers`, `kong_certificates` and `kong_plugins`. read: gives a secret
-    by its path. roots: certificates that those of the site's own services are checked against, in PEM.
+    variables: `kong_services`, `kong_consumers`, `kong_certificates` and `kong_plugins`. read: returns a
+    secret by its path. roots: the CA certificates that verify the site's own services, in PEM format.
 
-    :raises InvalidError: with what is wrong.
+    :raises InvalidError: the variables are invalid.
     """
-    given = _string_keys(given)
-    if problems := structure(given, "kong", "kong"):
+    variables = _string_keys(variables)
+    if problems := structure(variables, "kong", "kong"):
         raise InvalidError(problems)
-    authorities = [{"id": _identity(text), "cert": f"{text}\n"} for text in _CERTIFICATE.findall(roots)]
-    trust = {"tls_verify": True, "tls_verify_depth": 3, "ca_certificates": [one["id"] for one in authorities]}
+    ca_certificates = [{"id": _identity(text), "cert": f"{text}\n"} for text in _CERTIFICATE.findall(roots)]
+    trust = {"tls_verify": True, "tls_verify_depth": 3, "ca_certificates": [item["id"] for item in ca_certificates]}
     services, upstreams = [], []
-    for name, one in sorted(given["kong_services"].items()):
-        for key in sorted(one.keys() & set(_DERIVED)):
-            fix = "remove it: it follows from the service's name, and from `service` or `to`"
+    for name, item in sorted(variables["kong_services"].items()):
+        for key in sorted(item.keys() & set(_DERIVED)):
+            fix = "remove it: it is derived from the service's name and from `service` or `to`"
             raise behind.refused(f"kong_services.{name}.{key}", None, "the role sets this itself", fix)
-        upstream, server = _upstream(name, one, known)
+        upstream, server = _upstream(name, item, context)
         upstreams.append(upstream)
-        routes = one.get("routes") or {name: {"hosts": [f"{name}.{known.domain}" if known.domain else name]}}
-        own = {key: value for key, value in one.items() if key not in ("service", "port", "to", "upstream")}
+        routes = item.get("routes") or {name: {"hosts": [f"{name}.{context.domain}" if context.domain else name]}}
+        kong_fields = {key: value for key, value in item.items() if key not in ("service", "port", "to", "upstream")}
         services.append(
             {
-                **(trust if "service" in one and server["scheme"] == "https" else {}),
-                **own,
+                **(trust if "service" in item and server["scheme"] == "https" else {}),
+                **kong_fields,
                 "name": name,
                 "host": name,
                 "protocol": server["scheme"],
                 "routes": [{**route, "name": key, **_plugins(route)} for key, route in sorted(routes.items())],
-                **_plugins(one),
+                **_plugins(item),
             }
         )
-    consumers = [_consumer(name, one, read) for name, one in sorted(given["kong_consumers"].items())]
+    consumers = [_consumer(name, item, read) for name, item in sorted(variables["kong_consumers"].items())]
     _distinct(consumers)
     return {
         "services": services,
         "upstreams": upstreams,
         "consumers": consumers,
         "certificates": [
-            {"id": _identity(name), "cert": one["certificate"], "key": Hidden(one["key"])}
-            for name, one in sorted(given["kong_certificates"].items())
+            {"id": _identity(name), "cert": item["certificate"], "key": Hidden(item["key"])}
+            for name, item in sorted(variables["kong_certificates"].items())
         ],
         "snis": [
             {"name": sni, "certificate": {"id": _identity(name)}}
-            for name, one in sorted(given["kong_certificates"].items())
-            for sni in one["names"]
+            for name, item in sorted(variables["kong_certificates"].items())
+            for sni in item["names"]
         ],
-        "ca_certificates": authorities,
-        **_plugins({"plugins": given["kong_plugins"]}),
+        "ca_certificates": ca_certificates,
+        **_plugins({"plugins": variables["kong_plugins"]}),
     }
 
 
@@ -99,48 +99,50 @@ def _string_keys(value: Any) -> Any:
     if not isinstance(value, Mapping):
         return value
     return {
-        str(key) if isinstance(key, int) and not isinstance(key, bool) else key: _string_keys(one)
-        for key, one in value.items()
+        str(key) if isinstance(key, int) and not isinstance(key, bool) else key: _string_keys(item)
+        for key, item in value.items()
     }
 
 
 def _identity(name: str) -> str:
-    """Return what Kong calls a certificate by, the same in each run."""
+    """Return a deterministic Kong ID for a certificate."""
     return str(uuid.uuid5(uuid.NAMESPACE_OID, name))
 
 
-def _plugins(given: Mapping[str, Any]) -> dict[str, Any]:
-    """Return what an entity has of plugins. Texts in their settings are hidden, but for words such as `local`."""
-    plugins = given.get("plugins") or {}
+def _plugins(entity: Mapping[str, Any]) -> dict[str, Any]:
+    """Return the plugins of an entity. Strings in their settings are secret, except plain words such as `local`."""
+    plugins = entity.get("plugins") or {}
     return {"plugins": [{"name": name, "config": hidden.settings(config)} for name, config in sorted(plugins.items())]}
 
 
-def _upstream(name: str, given: Mapping[str, Any], known: Known) -> tuple[dict[str, Any], dict[str, Any]]:
-    """Return an upstream of Kong with its targets and health checks, and who answers there."""
+def _upstream(name: str, spec: Mapping[str, Any], context: Known) -> tuple[dict[str, Any], dict[str, Any]]:
+    """Return a Kong upstream with its targets and health checks, and the resolved backends."""
     key, path = f"kong_services.{name}", ""
-    if "service" in given:
-        port, server = behind.service(given, key, known)
-        probe = known.catalogue.service(given["service"]).probe
+    if "service" in spec:
+        port, server = behind.service(spec, key, context)
+        probe = context.catalogue.service(spec["service"]).probe
         path = probe.path if probe and probe.port == port else ""
     else:
-        server = behind.servers(given["to"], key)
-    weights = given["to"].values() if isinstance(given.get("to"), Mapping) else [100] * len(server["servers"])
+        server = behind.servers(spec["to"], key)
+    weights = spec["to"].values() if isinstance(spec.get("to"), Mapping) else [100] * len(server["servers"])
     upstream = {
         "name": name,
         **({"host_header": server["server_name"]} if server["server_name"] else {}),
         "healthchecks": _health(server, path),
-        "targets": [{"target": one, "weight": weight} for one, weight in zip(server["servers"], weights, strict=True)],
+        "targets": [
+            {"target": target, "weight": weight} for target, weight in zip(server["servers"], weights, strict=True)
+        ],
     }
-    return merge_hash(upstream, dict(given.get("upstream") or {})), server
+    return merge_hash(upstream, dict(spec.get("upstream") or {})), server
 
 
 def _health(server: Mapping[str, Any], path: str) -> dict[str, Any]:
-    """Return how Kong finds out whether a target serves.
+    """Return the health checks of an upstream.
 
-    Only probes decide that. Passive checks are off, because one bad request, retried on every target, would mark them
-    all as failed. Until the next probe, a request to a dead target is retried on another one. Kong takes
-    checks of the type `tcp` for upstreams of HTTP, and makes none. So a server without a path of its own is asked
-    for `/`, and whatever it says there means that it serves.
+    Only active checks are used. Passive checks are off, because one bad request, retried on every target, would mark
+    them all as unhealthy. Until the next probe, a request to a dead target is retried on another one. Kong accepts
+    `tcp` checks for HTTP upstreams but never runs them. A backend without a probe path is therefore probed at `/`,
+    where any response counts as healthy.
     """
     tls = {"https_sni": server["server_name"], "https_verify_certificate": True} if server["server_name"] else {}
     return {
@@ -156,76 +158,88 @@ def _health(server: Mapping[str, Any], path: str) -> dict[str, Any]:
     }
 
 
-def _consumer(name: str, given: Mapping[str, Any], read: Callable[[str], Secret]) -> dict[str, Any]:
-    """Return a consumer with all credentials that count now: two of each in the middle of a rotation."""
+def _consumer(name: str, spec: Mapping[str, Any], read: Callable[[str], Secret]) -> dict[str, Any]:
+    """Return a consumer with all currently valid credentials: two of each during a rotation."""
     where = f"kong_consumers.{name}"
-    made = {key: value for key, value in given.items() if key not in ("key", "groups", "plugins", *PAIRS)}
-    for kind in sorted(made.keys() & hidden.SECRETS.keys()):
-        if not isinstance(made[kind], list) or not all(isinstance(one, Mapping) for one in made[kind]):
-            raise behind.refused(f"{where}.{kind}", None, "must be a list of mappings", "write it as Kong does")
-        made[kind] = [hidden.fields(kind, one) for one in made[kind]]
-    acls = {group: {"group": group} for group in given.get("groups", ())}
-    acls |= {one["group"]: dict(one) for one in given.get("acls", ())}
-    made |= {"username": name, "acls": list(acls.values()), **_plugins(given)}
-    if "key" in given:
-        values = rotation.passwords(read(given["key"]))
-        made.setdefault("keyauth_credentials", []).extend({"key": Hidden(value)} for value in values)
+    consumer = {key: value for key, value in spec.items() if key not in ("key", "groups", "plugins", *PAIRS)}
+    for kind in sorted(consumer.keys() & hidden.SECRETS.keys()):
+        if not isinstance(consumer[kind], list) or not all(isinstance(item, Mapping) for item in consumer[kind]):
+            raise behind.refused(f"{where}.{kind}", None, "must be a list of mappings", "use Kong's own format")
+        consumer[kind] = [hidden.fields(kind, item) for item in consumer[kind]]
+    acls = {group: {"group": group} for group in spec.get("groups", ())}
+    acls |= {item["group"]: dict(item) for item in spec.get("acls", ())}
+    consumer |= {"username": name, "acls": list(acls.values()), **_plugins(spec)}
+    if "key" in spec:
+        values = rotation.passwords(read(spec["key"]))
+        consumer.setdefault("keyauth_credentials", []).extend({"key": Hidden(value)} for value in values)
     for kind, (credentials, user, password) in PAIRS.items():
-        if kind in given:
-            accounts = users.accounts(where, "Kong", {}, given[kind], read(given[kind]))
-            made.setdefault(credentials, []).extend(
-                {user: one["name"], password: Hidden(one["password"])} for one in accounts if "password" in one
+        if kind in spec:
+            accounts = users.accounts(where, "Kong", {}, spec[kind], read(spec[kind]))
+            consumer.setdefault(credentials, []).extend(
+                {user: item["name"], password: Hidden(item["password"])} for item in accounts if "password" in item
             )
-    return made
+    return consumer
 
 
 def _distinct(consumers: Iterable[Mapping[str, Any]]) -> None:
-    """Refuse a key that says nothing about who shows it."""
-    taken: dict[str, str] = {}
-    for one in consumers:
-        for credential in one.get("keyauth_credentials", ()):
-            other = taken.setdefault(credential.get("key") or one["username"], one["username"])
-            if other != one["username"]:
-                where = f"kong_consumers.{one['username']}.key"
-                raise behind.refused(where, None, f"{other} has it, too", "give each a secret of its own")
+    """Reject an API key that several consumers share."""
+    owners: dict[str, str] = {}
+    for consumer in consumers:
+        for credential in consumer.get("keyauth_credentials", ()):
+            other = owners.setdefault(credential.get("key") or consumer["username"], consumer["username"])
+            if other != consumer["username"]:
+                where = f"kong_consumers.{consumer['username']}.key"
+                raise behind.refused(where, None, f"{other} uses the same key", "use a separate secret per consumer")
 
 
 def names(entities: Mapping[str, Any]) -> list[str]:
-    """Return the names that clients ask for, and for which the site brings no certificate of its own."""
-    own = {sni["name"] for sni in entities["snis"]}
-    routes = [*entities.get("routes", ()), *(route for one in entities["services"] for route in one.get("routes", ()))]
-    asked = {host for route in routes for host in route.get("hosts") or ()}
-    return sorted(host for host in asked - own if re.fullmatch(r"(\*\.)?[A-Za-z0-9]([A-Za-z0-9.-]*[A-Za-z0-9])?", host))
+    """Return the route hosts that no custom certificate covers."""
+    custom_names = {sni["name"] for sni in entities["snis"]}
+    routes = [
+        *entities.get("routes", ()),
+        *(route for service in entities["services"] for route in service.get("routes", ())),
+    ]
+    route_hosts = {host for route in routes for host in route.get("hosts") or ()}
+    return sorted(
+        host
+        for host in route_hosts - custom_names
+        if re.fullmatch(r"(\*\.)?[A-Za-z0-9]([A-Za-z0-9.-]*[A-Za-z0-9])?", host)
+    )
 
 
 def text(entities: Mapping[str, Any]) -> str:
-    """Return the configuration as Kong reads it: JSON, in which each hidden text has a line of its own.
+    """Serialize the configuration for Kong as JSON, with each secret on its own line.
 
-    What is masked in the messages of a program that quotes the file are its lines.
+    Masking of error messages that quote the file works line by line.
     """
     secrets: list[str] = []
-    mark = uuid.uuid5(uuid.NAMESPACE_OID, "hidden").hex
+    delimiter = uuid.uuid5(uuid.NAMESPACE_OID, "hidden").hex
 
-    def marked(value: Any) -> Any:
+    def extract_secrets(value: Any) -> Any:
         if isinstance(value, Hidden):
             secrets.append(value)
-            return f"{mark}{len(secrets) - 1}{mark}"
+            return f"{delimiter}{len(secrets) - 1}{delimiter}"
         if isinstance(value, Mapping):
-            return {str(key): marked(one) for key, one in sorted(value.items())}
-        return [marked(one) for one in value] if isinstance(value, list) else value
+            return {str(key): extract_secrets(item) for key, item in sorted(value.items())}
+        return [extract_secrets(item) for item in value] if isinstance(value, list) else value
 
-    whole = json.dumps(marked({"_format_version": "3.0", "_transform": True, **entities}), separators=(",", ":"))
-    return re.sub(rf'"{mark}(\d+){mark}"', lambda found: f"\n{json.dumps(secrets[int(found[1])])}\n", whole) + "\n"
+    serialized = json.dumps(
+        extract_secrets({"_format_version": "3.0", "_transform": True, **entities}), separators=(",", ":")
+    )
+    return (
+        re.sub(rf'"{delimiter}(\d+){delimiter}"', lambda match: f"\n{json.dumps(secrets[int(match[1])])}\n", serialized)
+        + "\n"
+    )
 
 
 def shown(entities: Mapping[str, Any]) -> str:
-    """Return the configuration for people, without what is hidden."""
+    """Serialize the configuration for display, with secrets redacted."""
 
-    def open_(value: Any) -> Any:
+    def redact(value: Any) -> Any:
         if isinstance(value, Hidden):
             return "(hidden)"
         if isinstance(value, Mapping):
-            return {key: open_(one) for key, one in value.items()}
-        return [open_(one) for one in value] if isinstance(value, list) else value
+            return {key: redact(item) for key, item in value.items()}
+        return [redact(item) for item in value] if isinstance(value, list) else value
 
-    return json.dumps(open_(entities), indent=1, sort_keys=True) + "\n"
+    return json.dumps(redact(entities), indent=1, sort_keys=True) + "\n"

@@ -1,10 +1,10 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Which backend names nginx resolves per request, and with which name servers.
+"""Determine which backend names nginx resolves per request, and with which name servers.
 
 nginx resolves a name in an `upstream` block once, and does not start if that fails. Its own resolver works per
-request, but knows neither /etc/hosts nor search domains, and cannot fail over from one name to another.
+request, but ignores /etc/hosts and search domains, and cannot fail over from one name to another.
 """
 
 from __future__ import annotations
@@ -26,14 +26,16 @@ class Resolver:
     @classmethod
     def parse(cls, text: str) -> Resolver:
         """Read the concatenated contents of /etc/resolv.conf and /etc/hosts."""
-        lines = [words for line in text.splitlines() if len(words := line.partition("#")[0].split()) > 1]
-        servers = [ip_address(words[1]) for words in lines if words[0] == "nameserver" and is_address(words[1])]
-        # nginx rotates among its servers. A local forwarder knows zones that the others do not, such as Consul's.
+        lines = [tokens for line in text.splitlines() if len(tokens := line.partition("#")[0].split()) > 1]
+        servers = [ip_address(tokens[1]) for tokens in lines if tokens[0] == "nameserver" and is_address(tokens[1])]
+        # nginx rotates among its name servers, but only a local forwarder resolves some zones, such as Consul's.
         if servers and servers[0].is_loopback:
             servers = servers[:1]
         return cls(
-            tuple(str(one) if one.version == 4 else f"[{one}]" for one in servers if "%" not in str(one)),
-            frozenset(name.lower() for words in lines if is_address(words[0]) for name in words[1:]),
+            tuple(
+                str(server) if server.version == 4 else f"[{server}]" for server in servers if "%" not in str(server)
+            ),
+            frozenset(name.lower() for tokens in lines if is_address(tokens[0]) for name in tokens[1:]),
         )
 
     def resolves(self, servers: Sequence[str]) -> bool:

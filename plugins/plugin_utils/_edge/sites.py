@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Sites that a proxy serves, as people declare them, with the services behind them found in the catalogue."""
+"""Validate the sites of the reverse proxy, and resolve their backends from the service catalog."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems i
 from ansible_collections.holdfast.platform.plugins.plugin_utils._site.quantities import converted
 
 VARIABLE = "nginx_sites"
-#: What backends receive. `traceparent` lets those that trace continue with the request's id.
+#: Headers sent to backends. With `traceparent`, backends that support tracing use the request ID as the trace ID.
 REQUEST_HEADERS = {
     "Host": "$host",
     "Upgrade": "$http_upgrade",
@@ -59,10 +59,10 @@ class Settings:
     resolver: Resolver = field(default_factory=Resolver)
 
 
-def resolved(declared: Mapping[str, Any], known: Known, settings: Settings | None = None) -> dict[str, Any]:
-    """Return what the template of nginx.conf needs. The lookup `edge_sites` documents the keys.
+def resolved(declared: Mapping[str, Any], context: Known, settings: Settings | None = None) -> dict[str, Any]:
+    """Return the data for the nginx.conf template. The `edge_sites` lookup documents the keys.
 
-    :raises InvalidError: with what is wrong.
+    :raises InvalidError: the sites or settings are invalid.
     """
     settings = settings or Settings()
     declared = {str(name): _normalized(site, f"{VARIABLE}.{name}") for name, site in declared.items()}
@@ -75,32 +75,32 @@ def resolved(declared: Mapping[str, Any], known: Known, settings: Settings | Non
     upstreams: dict[str, dict[str, Any]] = {}
     sites = []
     for name, site in sorted(declared.items()):
-        block, of_site = _block(site, f"{VARIABLE}.{name}", inherited)
+        block, site_headers = _block(site, f"{VARIABLE}.{name}", inherited)
         paths = list[dict[str, Any]]()
-        for path, given in site["paths"].items():
+        for path, spec in site["paths"].items():
             key, upstream = f"{VARIABLE}.{name}.paths.{path}", ""
-            if "service" in given:
-                port, servers = behind.service(given, key, known)
-                upstream = f"{given['service']}-{port}"
+            if "service" in spec:
+                port, servers = behind.service(spec, key, context)
+                upstream = f"{spec['service']}-{port}"
                 upstreams[upstream] = servers
-            elif "to" in given:
+            elif "to" in spec:
                 upstream = f"{name}-{len(paths)}"
-                upstreams[upstream] = _servers(given, key, settings.resolver)
-            paths.append({**_location(path, given, key), **_block(given, key, of_site)[0], "upstream": upstream})
-        names = site.get("names") or [f"{name}.{known.domain}" if known.domain else name]
+                upstreams[upstream] = _servers(spec, key, settings.resolver)
+            paths.append({**_location(path, spec, key), **_block(spec, key, site_headers)[0], "upstream": upstream})
+        names = site.get("names") or [f"{name}.{context.domain}" if context.domain else name]
         sites.append({"name": name, "names": names, "own": "certificate" in site, "paths": paths, **block})
     _distinct(sites)
     blocks = [block for site in declared.values() for block in (site, *site["paths"].values())]
-    sent = [name for block in blocks for name in block.get("request_headers", ())]
+    request_header_names = [name for block in blocks for name in block.get("request_headers", ())]
     return {
         "sites": sites,
         "upstreams": upstreams,
-        **{kind: list(one.values()) for kind, one in inherited.items()},
+        **{kind: list(item.values()) for kind, item in inherited.items()},
         "directives": nginx.directives(settings.directives, "nginx_directives"),
         "trusted_proxies": behind.networks(settings.trusted_proxies, "nginx_trusted_proxies"),
         "resolvers": list(settings.resolver.servers),
-        "dns_names": [name for one in upstreams.values() if (name := dns_name(one["servers"]))],
-        "secret": any(re.search("auth|key|pass|secret|token", name.lower()) for name in sent),
+        "dns_names": [name for item in upstreams.values() if (name := dns_name(item["servers"]))],
+        "secret": any(re.search("auth|key|pass|secret|token", name.lower()) for name in request_header_names),
     }
 
 
@@ -108,19 +108,19 @@ def _normalized(site: Any, key: str) -> Any:
     """Convert "yes", "20", "5m" and single items to their types. The schema reports everything else."""
     if not isinstance(site, Mapping) or not isinstance(site.get("paths"), Mapping):
         return site
-    made = {**site, "paths": {}}
+    result = {**site, "paths": {}}
     if isinstance(site.get("names"), str):
-        made["names"] = [site["names"]]
-    if isinstance(made.get("names"), list):
-        made["names"] = [one for item in made["names"] for one in _split(item)]
-    for path, given in site["paths"].items():
+        result["names"] = [site["names"]]
+    if isinstance(result.get("names"), list):
+        result["names"] = [name_part for item in result["names"] for name_part in _split(item)]
+    for path, spec in site["paths"].items():
         where = f"{key}.paths.{path}"
-        made["paths"][path] = (
-            {name: _typed(name, value, f"{where}.{name}") for name, value in given.items()}
-            if isinstance(given, Mapping)
-            else given
+        result["paths"][path] = (
+            {name: _typed(name, value, f"{where}.{name}") for name, value in spec.items()}
+            if isinstance(spec, Mapping)
+            else spec
         )
-    return made
+    return result
 
 
 def _split(item: Any) -> list[Any]:
@@ -137,50 +137,52 @@ def _typed(name: str, value: Any, key: str) -> Any:
 
 
 def _block(
-    given: Mapping[str, Any], key: str, inherited: Mapping[str, nginx.Headers]
+    spec: Mapping[str, Any], key: str, inherited: Mapping[str, nginx.Headers]
 ) -> tuple[dict[str, Any], dict[str, nginx.Headers]]:
-    """Return the directives and headers of a site or path, and the headers that apply below it."""
-    lines = nginx.directives(given.get("directives"), f"{key}.directives")
+    """Return the directives and headers of a site or path, and the headers that nested blocks inherit."""
+    lines = nginx.directives(spec.get("directives"), f"{key}.directives")
     block: dict[str, Any] = {"directives": lines}
     effective = {}
     for kind, directive in _DIRECTIVES.items():
-        own = nginx.headers(given.get(kind, {}), f"{key}.{kind}")
-        block[kind] = list(nginx.block_headers(inherited[kind], own, directive, lines).values())
-        effective[kind] = inherited[kind] | own
+        block_headers = nginx.headers(spec.get(kind, {}), f"{key}.{kind}")
+        block[kind] = list(nginx.block_headers(inherited[kind], block_headers, directive, lines).values())
+        effective[kind] = inherited[kind] | block_headers
     return block, effective
 
 
-def _servers(given: Mapping[str, Any], key: str, resolver: Resolver) -> dict[str, Any]:
-    found = behind.servers(given["to"], key, given.get("server_name", ""))
+def _servers(spec: Mapping[str, Any], key: str, resolver: Resolver) -> dict[str, Any]:
+    backends = behind.servers(spec["to"], key, spec.get("server_name", ""))
     for name in ("ca", "server_name"):
-        if name in given and found["scheme"] != "https":
-            raise refused(f"{key}.{name}", None, "has no effect without TLS", "write https:// in `to`, or remove it")
-    return found | ({"dynamic": True} if given.get("resolve", True) and resolver.resolves(found["servers"]) else {})
+        if name in spec and backends["scheme"] != "https":
+            raise refused(f"{key}.{name}", None, "has no effect without TLS", "use https:// in `to`, or remove it")
+    return backends | (
+        {"dynamic": True} if spec.get("resolve", True) and resolver.resolves(backends["servers"]) else {}
+    )
 
 
-def _location(path: str, given: Mapping[str, Any], key: str) -> dict[str, Any]:
+def _location(path: str, spec: Mapping[str, Any], key: str) -> dict[str, Any]:
     """Return the declared keys of a path, with `location`, `rewrite`, `allow` and `redirect` in nginx syntax."""
     modifier, pattern = nginx.location(path)
-    made = {"path": path, **given, "location": f"{modifier} {nginx.argument(pattern)}".lstrip()}
-    if given.get("strip"):
+    result = {"path": path, **spec, "location": f"{modifier} {nginx.argument(pattern)}".lstrip()}
+    if spec.get("strip"):
         if modifier.startswith("~"):
             fix = "remove it, or use a `rewrite` in `directives`"
             raise refused(f"{key}.strip", True, "a regular expression has no prefix to strip", fix)
-        made["rewrite"] = nginx.stripping(pattern)
-    if "allow" in given:
-        made["allow"] = behind.networks(given["allow"], f"{key}.allow")
-    if "redirect" in given:
-        made["redirect"] = nginx.quoted(given["redirect"])
-        for name in sorted(given.keys() & {"allow", "login", "limit", "strip"}):
+        result["rewrite"] = nginx.stripping(pattern)
+    if "allow" in spec:
+        result["allow"] = behind.networks(spec["allow"], f"{key}.allow")
+    if "redirect" in spec:
+        result["redirect"] = nginx.quoted(spec["redirect"])
+        for name in sorted(spec.keys() & {"allow", "login", "limit", "strip"}):
             raise refused(f"{key}.{name}", None, "has no effect on a redirect", "remove it")
-    return made
+    return result
 
 
 def _distinct(sites: Sequence[Mapping[str, Any]]) -> None:
-    taken: dict[str, str] = {}
+    owners: dict[str, str] = {}
     for site in sites:
         for name in site["names"]:
-            other = taken.setdefault(name.lower(), site["name"])
+            other = owners.setdefault(name.lower(), site["name"])
             if other != site["name"]:
                 key = f"{VARIABLE}.{site['name']}.names"
-                raise refused(key, name, f"{other} answers to it, too", "give it to one of them")
+                raise refused(key, name, f"{other} uses the same name", "assign the name to only one site")

@@ -22,57 +22,61 @@ ELECTION: Mapping[str, Any] = {"address": "", "router_id": 64, "instances": {}}
 _LIMITS = {"router_id": 255, "port": 65535}
 #: keepalived.conf has no escapes, so only these characters are accepted.
 _STRINGS = {
-    "interface": (r"[\w.@:-]*", "write the name of a network interface, such as eth0"),
-    "check": ("https|http|tcp", "write https, http or tcp"),
-    "path": (r"(/[\w./~%?&=+,:@-]*)?", "write a path that begins with /, without spaces, quotes, $, # or !"),
-    "ca": (r"(/[\w./@+-]+)?", "write an absolute path without spaces or quotes"),
+    "interface": (r"[\w.@:-]*", "specify the name of a network interface, such as eth0"),
+    "check": ("https|http|tcp", "use https, http or tcp"),
+    "path": (r"(/[\w./~%?&=+,:@-]*)?", "specify a path that starts with /, without spaces, quotes, $, # or !"),
+    "ca": (r"(/[\w./@+-]+)?", "specify an absolute path without spaces or quotes"),
 }
 
 
 def instances(host: str, members: Sequence[Mapping[str, str]], settings: Mapping[str, Any]) -> list[dict[str, Any]]:
     """Return the instances of one host, each with `name`, KEYS, `ip`, `source`, `peers` and `priority`.
 
-    members: all hosts with keepalived, {name, address}, sorted. settings: by host, its variables without the prefix
-    `keepalived_`; other hosts need only those of ELECTION.
+    members: all keepalived hosts as {name, address}, sorted. settings: the variables of each host, without the prefix
+    `keepalived_`. Other hosts need only the keys in ELECTION.
 
-    :raises InvalidError: a value is wrong, or addresses and router ids do not pair up.
+    :raises InvalidError: a value is invalid, or addresses and router IDs do not map one to one.
     """
     declared = {member["name"]: _declared(settings[member["name"]]) for member in members}
     if not declared[host]:
-        fix = "write an IPv4 address with the length of its network, such as 10.0.0.10/24"
+        fix = "specify an IPv4 address with its prefix length, such as 10.0.0.10/24"
         raise refused("keepalived_address", None, f"{host} has no virtual IP", fix)
     _check_elections(declared, {member["address"]: member["name"] for member in members})
     (source,) = (member["address"] for member in members if member["name"] == host)
-    found = []
-    for own in declared[host]:
-        sharing = [one["address"] for one in members if any(own["ip"] == its["ip"] for its in declared[one["name"]])]
+    result = []
+    for instance in declared[host]:
+        sharing = [
+            candidate["address"]
+            for candidate in members
+            if any(instance["ip"] == other["ip"] for other in declared[candidate["name"]])
+        ]
         peers = [address for address in sharing if address != source]
-        found.append({**own, "source": source, "peers": peers, "priority": 250 - sharing.index(source)})
-    return found
+        result.append({**instance, "source": source, "peers": peers, "priority": 250 - sharing.index(source)})
+    return result
 
 
 def _declared(settings: Mapping[str, Any]) -> list[dict[str, Any]]:
     """Return the instances that a host's variables declare. Those of `keepalived_instances` inherit missing keys."""
     common = {key: _checked(key, settings[key], f"keepalived_{key}") for key in KEYS[1:] if key in settings}
-    found = [_instance(MAIN, settings["address"], common, "keepalived_")] if settings["address"] else []
-    for name, given in sorted((str(name), given) for name, given in (settings["instances"] or {}).items()):
+    result = [_instance(MAIN, settings["address"], common, "keepalived_")] if settings["address"] else []
+    for name, spec in sorted((str(name), spec) for name, spec in (settings["instances"] or {}).items()):
         where = f"keepalived_instances.{name}"
         if name == MAIN or not re.fullmatch(r"[a-z0-9][a-z0-9_-]*", name):
             raise refused(where, None, "not a valid name", f"use lower-case letters, digits, _ and -, and not {MAIN}")
-        if not isinstance(given, Mapping):
-            raise refused(where, given, "must be a mapping", "write {address: 10.0.0.10/24, router_id: 65}")
-        for key in sorted(map(str, given.keys() - set(KEYS))):
+        if not isinstance(spec, Mapping):
+            raise refused(where, spec, "must be a mapping", "use the form {address: 10.0.0.10/24, router_id: 65}")
+        for key in sorted(map(str, spec.keys() - set(KEYS))):
             raise refused(f"{where}.{key}", None, "unknown key", nearest(key, KEYS))
-        own = {key: _checked(key, value, f"{where}.{key}") for key, value in given.items() if key != "address"}
-        found.append(_instance(name, given.get("address"), common | own, f"{where}."))
-    return found
+        overrides = {key: _checked(key, value, f"{where}.{key}") for key, value in spec.items() if key != "address"}
+        result.append(_instance(name, spec.get("address"), common | overrides, f"{where}."))
+    return result
 
 
 def _instance(name: str, address: Any, settings: Mapping[str, Any], prefix: str) -> dict[str, Any]:
     try:
         parsed = IPv4Interface(str(address) if "/" in str(address) else "")
     except ValueError:
-        fix = "write an IPv4 address with the length of its network, such as 10.0.0.10/24"
+        fix = "specify an IPv4 address with its prefix length, such as 10.0.0.10/24"
         raise refused(f"{prefix}address", address, "not a virtual IP", fix) from None
     return {**settings, "name": name, "address": parsed.with_prefixlen, "ip": str(parsed.ip), "prefix": prefix}
 
@@ -84,28 +88,28 @@ def _checked(key: str, value: Any, where: str) -> Any:
         raise refused(*error.args) from None
     if key in _LIMITS:
         if value not in range(1, _LIMITS[key] + 1):
-            raise refused(where, value, "out of range", f"write a number from 1 to {_LIMITS[key]}")
+            raise refused(where, value, "out of range", f"use a number from 1 to {_LIMITS[key]}")
     elif not re.fullmatch(_STRINGS[key][0], value, re.ASCII):
         raise refused(where, value, "not valid here", _STRINGS[key][1])
     return value
 
 
 def _check_elections(declared: Mapping[str, Sequence[Mapping[str, Any]]], hosts: Mapping[str, str]) -> None:
-    """keepalived identifies an election by the router id alone, so ids and addresses must pair one to one."""
+    """Check that router IDs and addresses map one to one: keepalived identifies an election by router ID alone."""
     by_id: dict[int, tuple[str, str]] = {}
     by_ip: dict[str, tuple[str, int]] = {}
-    for host, own in declared.items():
-        for number, one in enumerate(own):
-            ip, router_id, prefix = one["ip"], one["router_id"], one["prefix"]
+    for host, host_instances in declared.items():
+        for number, instance in enumerate(host_instances):
+            ip, router_id, prefix = instance["ip"], instance["router_id"], instance["prefix"]
             if ip in hosts:
                 raise refused(f"{prefix}address", ip, f"is the address of {hosts[ip]}", "choose a free address")
-            if any(ip == other["ip"] for other in own[:number]):
+            if any(ip == other["ip"] for other in host_instances[:number]):
                 raise refused(f"{prefix}address", ip, f"{host} declares it twice", "remove one of them")
             other, other_ip = by_id.setdefault(router_id, (host, ip))
             if other_ip != ip:
                 reason = f"is used for {other_ip} on {other} and for {ip} on {host}"
-                raise refused(f"{prefix}router_id", router_id, reason, "give each virtual IP its own router id")
+                raise refused(f"{prefix}router_id", router_id, reason, "give each virtual IP its own router ID")
             other, other_id = by_ip.setdefault(ip, (host, router_id))
             if other_id != router_id:
-                reason = f"{ip} has this router id on {host} and {other_id} on {other}"
-                raise refused(f"{prefix}router_id", router_id, reason, "use the same one on all hosts that share it")
+                reason = f"{ip} has this router ID on {host} and {other_id} on {other}"
+                raise refused(f"{prefix}router_id", router_id, reason, "use the same ID on all hosts that share the IP")

@@ -1,26 +1,28 @@
 ---
-# Address
-# -------
-# IPv4 address that one of these hosts has at a time, with the length of its network, such as 10.0.0.10/24. All hosts have to be on that network.
+# Virtual IP
+# ----------
+# Virtual IPv4 address with its prefix length, such as 10.0.0.10/24. One host holds it at a time. All hosts must be on that network.
 keepalived_address: ""
 
-# Network interface that gets it; empty is the one of the default route.
+# Network interface for the virtual IP. If empty, the interface of the default route is used.
 keepalived_interface: ""
 
-# Number that tells this address from others on the same network, 1 to 255.
+# VRRP virtual router ID, from 1 to 255. Must be unique on the network.
 keepalived_router_id: 64
 
-# More virtual IPs by name, each with `address` and `router_id`. `interface`, `check`, `port`, `path` and `ca` default to the variables of those names.
+# Additional virtual IPs by name, each with `address` and `router_id`. `interface`, `check`, `port`, `path` and `ca` default to the matching variables.
 keepalived_instances: {}
 
-# Service
-# -------
-# How each host checks its own service: an https or http request, or a tcp connection.
+# Health check
+# ------------
+# Health check that each host runs against its local service: an https or http request, or a tcp connection.
 keepalived_check: https
 
-# Who serves at it: a host that does not answer there with status 200 gives the address up. The default is the API of Kubernetes.
+# Port of the service on every host. The default is the port of the Kubernetes API.
 keepalived_port: "{{ lookup('holdfast.platform.port', 'kubernetes', 'api') }}"
+
+# Path of the health check. A host whose service does not return status 200 releases the virtual IP.
 keepalived_path: /readyz
 
-# File of the authority that its certificate is checked with. The certificate has to name the address, too.
+# CA file that verifies the service's certificate. The certificate must also include the virtual IP.
 keepalived_ca: /etc/kubernetes/pki/ca.crt

@@ -2,7 +2,7 @@
 groups:
   - name: holdfast/keepalived
     rules:
-      # The lookup alert_rules records holdfast_virtual_ip_info from the inventory, for each host that may hold an address.
+      # The alert_rules lookup records holdfast_virtual_ip_info from the inventory, for each host that can hold a virtual IP.
       - record: address:virtual_ip_holders:count
         expr: >-
           count by (address) (holdfast_virtual_ip_info and on (address, host) node_network_address_info and on (host) up{job="node_exporter"} == 1)

@@ -1,28 +1,29 @@
 ---
 argument_specs:
   main:
-    short_description: Let an address move to a host that serves
+    short_description: Manage virtual IPs that fail over to a healthy host
     description: The variables of defaults/main.yml, with their types.
     options:
       keepalived_address:
-        description: IPv4 address that one of these hosts has at a time, with the length of its network, such as 10.0.0.10/24.
+        description: Virtual IPv4 address with its prefix length, such as 10.0.0.10/24. One host holds it at a time. All hosts
+          must be on that network.
         type: str
         default: ''
       keepalived_interface:
-        description: Network interface that gets the address; empty for the one of the default route.
+        description: Network interface for the virtual IP. If empty, the interface of the default route is used.
         type: str
         default: ''
       keepalived_router_id:
-        description: Number that tells this address from others on the same network, 1 to 255.
+        description: VRRP virtual router ID, from 1 to 255. Must be unique on the network.
         type: int
         default: 64
       keepalived_instances:
-        description: More virtual IPs by name, each with `address` and `router_id`. `interface`, `check`, `port`, `path` and
-          `ca` default to the variables of those names.
+        description: Additional virtual IPs by name, each with `address` and `router_id`. `interface`, `check`, `port`, `path`
+          and `ca` default to the matching variables.
         type: dict
         default: {}
       keepalived_check:
-        description: 'How each host checks its own service: an https or http request, or a tcp connection.'
+        description: 'Health check that each host runs against its local service: an https or http request, or a tcp connection.'
         type: str
         choices:
           - https
@@ -30,19 +31,18 @@ argument_specs:
           - tcp
         default: https
       keepalived_port:
-        description: Port where the service answers on every host.
+        description: Port of the service on every host. The default is the port of the Kubernetes API.
         type: int
         default: 6443
       keepalived_path:
-        description: Path that each host asks its own service for. A host whose service does not answer with status 200 gives
-          the address up.
+        description: Path of the health check. A host whose service does not return status 200 releases the virtual IP.
         type: str
         default: /readyz
       keepalived_ca:
-        description: File with the CA that the service's certificate is checked with.
+        description: CA file that verifies the service's certificate. The certificate must also include the virtual IP.
         type: path
         default: /etc/kubernetes/pki/ca.crt
   verify:
-    short_description: Ask the service at the address
-    description: Reads only. Takes the variables of the entry point main.
+    short_description: Probe the service at each virtual IP
+    description: Read-only. Uses the variables of the main entry point.
     options: {}

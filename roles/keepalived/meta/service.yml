@@ -1,11 +1,11 @@
 ---
-# What the rest of the house knows of hosts that share an address.
-title: Shared address
+# Service descriptor for keepalived, which manages virtual IPs.
+title: Virtual IP
 tier: app
 kind: stateless
 after: [base]
 ports:
-  vrrp: {number: 112, protocol: ip, fixed: true, closed: true}   # it has no ports
+  vrrp: {number: 112, protocol: ip, fixed: true, closed: true}   # an IP protocol number; VRRP has no ports
 flows:
   - {from: keepalived, to: vrrp}
 inputs:

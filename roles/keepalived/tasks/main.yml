@@ -1,14 +1,14 @@
 ---
 - name: Validate the virtual IPs
   ansible.builtin.assert:
-    that: __keepalived_instances | length > 0 # the lookup reports what is wrong
+    that: __keepalived_instances | length > 0 # the lookup reports any errors
     quiet: true
 
 - name: Install the packages
   holdfast.platform.packages:
     names: [keepalived, curl]
 
-- name: Look which interface has the default route
+- name: Find the interface of the default route
   ansible.builtin.setup:
     gather_subset: ["!all", "!min", network]
   when: __keepalived_instances | rejectattr('interface') | list | length > 0

@@ -4,11 +4,11 @@ __keepalived_instances: >-
      'interface': keepalived_interface, 'check': keepalived_check, 'port': keepalived_port, 'path': keepalived_path,
      'ca': keepalived_ca, 'instances': keepalived_instances}) }}
 
-# Each health check again, at the virtual IP.
+# The same health checks, run against the virtual IPs.
 __keepalived_probes: >-
   {%- set probes = {'urls': [], 'checks': []} -%}
   {%- for one in __keepalived_instances -%}
-  {%- set says = 'the service does not answer at the virtual IP ' ~ one.ip -%}
+  {%- set says = 'the service does not respond at the virtual IP ' ~ one.ip -%}
   {%- if one.check == 'tcp' -%}
   {%- set _ = probes.checks.append({'says': says, 'expect': '^open$',
   'argv': ['timeout', '5', 'bash', '-c', ': </dev/tcp/' ~ one.ip ~ '/' ~ one.port ~ ' && echo open']}) -%}

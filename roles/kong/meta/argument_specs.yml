@@ -1,34 +1,33 @@
 ---
 argument_specs:
   main:
-    short_description: Run Kong
+    short_description: Deploy Kong
     description: The variables of defaults/main.yml, with their types.
     options:
       kong_services:
-        description: Services by name, each with who answers (`service` of this site, or servers in `to`), `routes` and `plugins`.
-          docs/services/kong.md has all keys.
+        description: Services by name, each with its backends (a `service` of this site, or servers in `to`), `routes` and
+          `plugins`. See docs/services/kong.md for all keys.
         type: dict
         default: {}
       kong_consumers:
-        description: 'Who may ask, by name: each with the secrets that it logs in with, and its `groups`.'
+        description: Consumers by name, each with the secrets that it authenticates with and its `groups`.
         type: dict
         default: {}
       kong_certificates:
-        description: 'Certificates of the site''s own, by any name: `names`, `certificate` and `key` each.'
+        description: Custom certificates under any name, each with `names`, `certificate` and `key`.
         type: dict
         default: {}
       kong_names:
-        description: 'Further names and addresses by which clients know Kong, such as a shared address: the site''s certificate
-          gets them.'
+        description: Additional DNS names and IP addresses for the certificate from the site CA, such as a virtual IP.
         type: list
         elements: str
         default: []
       kong_plugins:
-        description: Plugins that concern every request, with their settings.
+        description: Global plugins with their settings.
         type: dict
         default: {}
       kong_deck_files:
-        description: 'decK files whose entities are served too: paths or glob patterns, relative to the inventory.'
+        description: decK files with additional entities, as paths or glob patterns relative to the inventory.
         type: list
         elements: str
         default: []
@@ -47,19 +46,19 @@ argument_specs:
         type: bool
         default: false
       kong_settings:
-        description: Other settings of kong.conf, by name. What the role stands on is refused.
+        description: Additional kong.conf settings by name. Settings that the role depends on are rejected.
         type: dict
         default: {}
       kong_hybrid:
-        description: Whether hosts with a database only tell the others what to serve, which need none, and answer no requests
-          themselves (Kong's hybrid mode).
+        description: Whether to use hybrid mode. Hosts with a database become control planes and proxy no requests. They configure
+          the other hosts, the data planes.
         type: bool
         default: false
   verify:
-    short_description: Ask Kong, and check what it serves
-    description: Reads only. Takes the variables of the entry point main.
+    short_description: Verify Kong's health and configuration
+    description: Read-only. Uses the variables of the main entry point.
     options: {}
   upgrade:
-    short_description: Bring Kong to its newest version
-    description: Takes the variables of the entry point main. One member at a time, while all others serve.
+    short_description: Upgrade Kong to the latest version
+    description: Uses the variables of the main entry point. Upgrades one member at a time, and only while all others are serving.
     options: {}

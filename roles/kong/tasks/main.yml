@@ -1,8 +1,8 @@
 ---
-- name: Make sure that somebody tells the others what to serve
+- name: Check that hybrid mode has a control plane
   ansible.builtin.assert:
     that: __kong_leaders | length > 0
-    fail_msg: kong_hybrid is true, and no host of kong has a database; give some of them the service kong_database
+    fail_msg: kong_hybrid is true, but no Kong host has a database; add the kong_database service to some of the Kong hosts
     quiet: true
   when: kong_hybrid | bool
 
@@ -16,7 +16,7 @@
     certificates: "{{ __kong_certificates }}"
     effects: {kong.service: reload}
 
-# Kong itself reads all of it first, on every member: what one refuses, none gets.
+# Kong validates the entire configuration on every member first. If one member rejects it, no member applies it.
 - name: Apply the configuration
   holdfast.platform.bundle:
     name: kong
@@ -25,12 +25,12 @@
     directories: "{{ {'/etc/kong': {}, __kong_directory: {'mode': '0700'}} }}"
     validate:
       - [env, KONG_DATABASE=off, KONG_ROLE=traditional, kong, config, -c, /etc/kong/kong.conf, parse, "{{ __kong_declared }}"]
-      # What nginx says of the settings, which it would refuse at a reload, and at the next start.
+      # Validate the nginx settings, which would otherwise fail at the reload and at the next start.
       - [bash, -c, 'place=$(mktemp -d) && trap "rm -r $place" EXIT && kong prepare -c /etc/kong/kong.conf -p "$place"']
   any_errors_fatal: true
   register: __kong_bundle
 
-- name: Prepare the database
+- name: Run the database migrations
   holdfast.platform.kong_migrations:
     declared: "{{ __kong_declared }}"
   any_errors_fatal: true
@@ -47,12 +47,12 @@
   # Running members restart one at a time. New ones start together: data planes wait for their control planes.
   throttle: "{{ 1 if __kong_bundle.generation | default(0) > 1 and __kong_bundle.effects[__kong_unit] | default('') == 'restart' else 0 }}"
 
-- name: Finish what a newer version has begun in the database
+- name: Finish pending database migrations
   ansible.builtin.include_tasks: main/finish.yml
   when: __kong_stored and hostvars[__kong_teller].__kong_schema.pending
 
-# It reads the file when it starts, and when it reloads. Where there is a database, one member is enough. Those that are told by others wait for it.
-- name: Load what is declared
+# Kong also reads the file at start and reload. With a database, one member updates all. Data planes wait for the update from a control plane.
+- name: Load the declarative configuration
   holdfast.platform.kong_config:
     changes: "{{ __kong_declared in __kong_bundle.paths | map(attribute='path') }}"
   module_defaults:

@@ -1,11 +1,11 @@
 ---
-# Newest packages, one member at a time. Run again, it goes on where it was cut off.
-# A database takes the steps of a newer version after all of the last one.
-- name: Finish what the last upgrade has begun in the database
+# Rolling upgrade to the latest packages. A rerun resumes an interrupted upgrade.
+# The migrations of the previous version must be finished before those of a newer version can run.
+- name: Finish pending migrations from the previous upgrade
   ansible.builtin.include_tasks: main/finish.yml
   when: __kong_stored
 
-- name: Upgrade member by member
+- name: Upgrade one member at a time
   module_defaults:
     holdfast.platform.upgrade:
       service: kong
@@ -13,27 +13,27 @@
       units: ["{{ __kong_unit }}"]
       guard: "{{ lookup('holdfast.platform.guard', 'kong', lock=false) }}"
   block:
-    - name: Fetch what is due
+    - name: Download the new packages
       holdfast.platform.upgrade:
         state: fetched
-      any_errors_fatal: true # or the members that can would go ahead
+      any_errors_fatal: true # otherwise the members whose download succeeded would continue
 
-    - name: Give each member its turn
+    - name: Upgrade each member in turn
       ansible.builtin.include_tasks: upgrade/turn.yml
-      # Who tells others what to serve must not be older than they are.
+      # Control planes go first: they must not be older than the data planes.
       loop: "{{ ansible_play_hosts | select('in', __kong_stores) | union(ansible_play_hosts) }}"
       loop_control: {loop_var: __kong_turn}
       when: inventory_hostname == __kong_turn
       vars:
         __kong_stores: "{{ groups['kong_database'] | default([]) }}"
 
-    - name: Tell what was done
+    - name: Report the upgrade results
       ansible.builtin.import_role:
         name: holdfast.platform._common
         tasks_from: told.yml
       vars:
         told_results: "{{ ansible_play_hosts | map('extract', hostvars, '__kong_upgraded') }}"
 
-# The package gives its directories to another user.
-- name: Bring the members up to date
+# The package changes the owner of its directories.
+- name: Reapply the configuration
   ansible.builtin.import_tasks: main.yml

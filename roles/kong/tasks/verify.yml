@@ -1,13 +1,13 @@
 ---
-- name: Ask Kong
+- name: Check that Kong is ready
   holdfast.platform.host_health:
     units: ["{{ __kong_unit }}"]
     urls:
       - url: "{{ __kong_ready }}"
         ca: "{{ __kong_pki }}/ca.crt"
-        says: "{{ 'Kong serves nothing, or its database is away' if __kong_stored else 'Kong serves nothing' }}"
+        says: "{{ 'Kong has no configuration loaded, or its database is unreachable' if __kong_stored else 'Kong has no configuration loaded' }}"
 
-- name: Check what it serves
+- name: Verify the configuration and the upstreams
   holdfast.platform.kong_config:
     state: verified
   module_defaults:

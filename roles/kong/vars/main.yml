@@ -4,34 +4,34 @@ __kong_pki: /etc/holdfast/pki/kong
 __kong_directory: /etc/kong/declared
 __kong_declared: "{{ __kong_directory }}/kong.json"
 __kong_address: "{{ (lookup('holdfast.platform.hosts', 'kong') | selectattr('name', 'equalto', inventory_hostname) | first).address }}"
-# A virtual IP comes and goes, so only the wildcard address covers it.
+# A virtual IP moves between hosts, so only the wildcard address covers it.
 __kong_has_vip: "{{ 'keepalived' in group_names }}"
 __kong_listen: "{{ '0.0.0.0' if __kong_has_vip else __kong_address }}"
 __kong_ready: "https://{{ __kong_address }}:{{ lookup('holdfast.platform.port', 'kong', 'status') }}/status/ready"
 
-# Whether this host's Kong keeps what it serves in the site's PostgreSQL.
+# Whether Kong on this host stores its configuration in the site's PostgreSQL.
 __kong_stored: "{{ 'kong_database' in group_names }}"
 
-# What it is to the others, in Kong's words, and who tells a data plane what to serve.
+# Kong's `role` setting, and the control planes that configure a data plane.
 __kong_role: "{{ 'traditional' if not kong_hybrid | bool else 'control_plane' if __kong_stored else 'data_plane' }}"
 __kong_led: "{{ __kong_role == 'data_plane' }}"
 __kong_leaders: "{{ lookup('holdfast.platform.hosts', 'kong') | select('in', lookup('holdfast.platform.hosts', 'kong_database')) }}"
-__kong_way: holdfast-kong-control.service # to whichever of them answers
-# The member that tells the database what changes, for all.
+__kong_way: holdfast-kong-control.service # proxies to any reachable control plane
+# The member that writes changes to the database for all members.
 __kong_teller: "{{ ansible_play_hosts | select('in', groups['kong_database']) | first }}"
 __kong_first: "{{ __kong_stored and inventory_hostname == __kong_teller }}"
 
-# What is declared, in Kong's own format: `text`, `shown` (without credentials) and `names`.
+# The configuration in Kong's declarative format: `text`, `shown` (without credentials) and `names`.
 __kong_entities: >-
   {{ lookup('holdfast.platform.kong_entities', {'kong_services': kong_services, 'kong_consumers': kong_consumers,
      'kong_certificates': kong_certificates, 'kong_plugins': __kong_metrics | combine(kong_plugins, recursive=true),
      'roots': lookup('holdfast.platform.trusted_roots')},
      deck=query('holdfast.platform.documents', kong_deck_files | holdfast.platform.listed, variable='kong_deck_files'), deck_env=kong_deck_env) }}
 
-# What the figures of requests and servers come from.
+# The plugin that exports request and upstream metrics.
 __kong_metrics: {prometheus: {status_code_metrics: true, latency_metrics: true, upstream_health_metrics: true}}
 
-# One certificate for all names that clients ask for.
+# One certificate for all names that clients use.
 __kong_certificates:
   kong: {owner: kong, usage: [server, client], names: "{{ ['kong'] + __kong_entities.names + kong_names | holdfast.platform.listed }}"}
 
@@ -47,7 +47,7 @@ __kong_files: >-
       '/etc/kong/declared.shown.json': {'content': entities.shown}} }}
 
 __kong_admin_port: "{{ lookup('holdfast.platform.port', 'kong', 'admin') }}"
-# How this host's Kong is asked, and told.
+# The kong_config options for this member.
 __kong_admin:
   database: "{{ __kong_stored }}"
   role: "{{ __kong_role }}"
@@ -57,7 +57,7 @@ __kong_admin:
   certificate: "{{ __kong_pki }}/kong.crt"
   key: "{{ __kong_pki }}/kong.key"
 
-# kong.conf: what the site may set, before what it must not.
+# kong.conf: the overridable settings, followed by the reserved ones.
 __kong_configuration: >-
   {{ __kong_free | combine(kong_settings | holdfast.platform.unreserved('kong_settings', __kong_reserved)) | combine(__kong_reserved) }}
 __kong_reserved: >-
@@ -66,7 +66,7 @@ __kong_reserved: >-
 __kong_free:
   headers: "off"
   log_level: warn
-  # Without the query, which may hold a key.
+  # Omits the query string, which may contain an API key.
   nginx_http_log_format: >-
     holdfast escape=json '{"time":"$time_iso8601","request_id":"$kong_request_id","client":"$remote_addr","host":"$host","method":"$request_method",
     "path":"$uri","status":$status,"bytes":$body_bytes_sent,"seconds":$request_time,"upstream":"$upstream_addr",
@@ -79,7 +79,7 @@ __kong_fixed:
   anonymous_reports: "off"
   proxy_listen: "{{ __kong_listen }}:{{ lookup('holdfast.platform.port', 'kong', 'https') }} ssl http2 reuseport backlog=16384"
   status_listen: "{{ __kong_listen }}:{{ lookup('holdfast.platform.port', 'kong', 'status') }} ssl"
-  # Whoever gets in there reads all credentials: it takes a certificate of the site, whose keys only services have.
+  # The Admin API exposes all credentials, so it requires a certificate from the site CA. Only services have those keys.
   admin_listen: >-
     127.0.0.1:{{ __kong_admin_port }} ssl{{ ', ' ~ __kong_address ~ ':' ~ __kong_admin_port ~ ' ssl' if kong_admin_remote | bool else '' }}
   nginx_admin_ssl_verify_client: "on"
@@ -105,10 +105,10 @@ __kong_with_database:
   pg_database: kong
   pg_user: "{{ __kong_login.user }}"
   pg_password: "{{ __kong_login.password }}"
-  # A change reaches all members after three seconds at most, on which the module kong_config relies.
+  # A change reaches all members within three seconds. The kong_config module relies on this.
   db_update_frequency: "1"
   worker_state_update_frequency: "1"
-  # Who may ask is known from the start on, so that nobody has to wait for a database that is away.
+  # Cache the consumers and credentials at startup, so that requests never wait for an unavailable database.
   db_cache_warmup_entities: services,consumers,acls,keyauth_credentials,basicauth_credentials,hmacauth_credentials,jwt_secrets
   nginx_status_include: /etc/kong/serves.conf
 __kong_cluster:
@@ -119,7 +119,7 @@ __kong_cluster:
 __kong_leading: >-
   {{ __kong_cluster | combine({'role': 'control_plane', 'proxy_listen': 'off',
      'cluster_listen': __kong_address ~ ':' ~ lookup('holdfast.platform.port', 'kong', 'cluster')}) }}
-# What it was told lies on its disk, too: it starts without them.
+# A data plane caches its configuration on disk, so it can start without a control plane.
 __kong_following: >-
   {{ __kong_cluster | combine({'role': 'data_plane', 'admin_listen': 'off',
      'cluster_control_plane': '127.0.0.1:' ~ lookup('holdfast.platform.port', 'kong', 'control'),

@@ -2,7 +2,7 @@
 groups:
   - name: holdfast/kong_database
     rules:
-      # The proxy is not scraped, so systemd is the source.
+      # The proxy is not scraped, so this uses the state of its systemd unit.
       - alert: MemberDown
         expr: max by (host, zone) (node_systemd_unit_state{name="holdfast-kong-database.service", state="active"}) == 0
         for: 2m

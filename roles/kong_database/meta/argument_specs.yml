@@ -1,15 +1,15 @@
 ---
 argument_specs:
   main:
-    short_description: Lead Kong to its database
+    short_description: Connect Kong to its database
     description: The variables of defaults/main.yml, with their types.
     options:
       kong_database_servers:
-        description: 'Members of PostgreSQL: `name` and `address` each. By default those of the site.'
+        description: PostgreSQL members, each with `name` and `address`. Defaults to the site's PostgreSQL hosts.
         type: list
         elements: dict
       kong_database_rotation_phase:
-        description: Phase that the verb rotate carries out.
+        description: Phase that the rotate entry point runs. Set by playbooks/rotate.yml.
         type: str
         choices:
           - added
@@ -19,10 +19,10 @@ argument_specs:
           - retired
         default: added
   verify:
-    short_description: Log in to the database as Kong does
-    description: Reads only. Takes the variables of the entry point main.
+    short_description: Log in to the database with Kong's credentials
+    description: Read-only. Uses the variables of the main entry point.
     options: {}
   rotate:
-    short_description: The part of Kong's way to its database in a rotation
-    description: Takes the variables of the entry point main. Can be run any number of times.
+    short_description: Run one phase of a password rotation on Kong's database proxy
+    description: Uses the variables of the main entry point. Safe to rerun.
     options: {}

@@ -1,13 +1,13 @@
 ---
-# What the rest of the house knows of the way from Kong to its database. Hosts of Kong that have this service have a database.
+# Service descriptor for the proxy between Kong and PostgreSQL. Kong uses a database on hosts that have this service.
 title: Kong's database
 tier: edge
 kind: stateless
 after: [postgresql]
 ports:
-  database: {number: 8432, closed: true}       # on this host alone
+  database: {number: 8432, closed: true}       # localhost only
 secrets:
-  password: {length: 32, rotation: alternate}  # what Kong logs in with
+  password: {length: 32, rotation: alternate}  # Kong's database password
 uses:
   postgresql: {secret: password}
 connects: {postgresql: leader}

@@ -1,14 +1,16 @@
 ---
-# Before anything changes here: who declares neither the database nor the role reads what is missing.
-- name: Log in to the database
+# Runs before any change, so that a missing database or role produces a clear error.
+- name: Check the database login
   when: not ansible_check_mode
   block:
-    - name: Log in
+    - name: Log in to the database
       ansible.builtin.import_tasks: verify.yml
   rescue:
-    - name: Tell what Kong needs
+    - name: Report the missing database or role
       ansible.builtin.fail:
-        msg: "PostgreSQL lacks the database `kong` or its role: declare both, and run postgresql; Kong can't log in: {{ ansible_failed_result.msg }}"
+        msg: >-
+          The PostgreSQL database `kong` or its role is missing: declare both and deploy postgresql.
+          Kong cannot log in: {{ ansible_failed_result.msg }}
 
 - name: Install the packages
   holdfast.platform.packages:
@@ -21,7 +23,7 @@
     files: "{{ __kong_database_files }}"
   register: __kong_database_bundle
 
-- name: Run it
+- name: Start, reload or restart PgBouncer
   holdfast.platform.member:
     service: kong_database
     units: ["{{ __kong_database_unit }}"]

@@ -1,9 +1,9 @@
 ---
-- name: Let in who may log in now
+- name: Configure PgBouncer with the currently valid credentials
   ansible.builtin.import_tasks: main.yml
   when: kong_database_rotation_phase in ['added', 'switched', 'retired']
 
-- name: Try the new password from here
+- name: Test the new password from this host
   holdfast.platform.credentials:
     state: accepted
     credentials: "{{ __kong_database_new }}"
@@ -11,7 +11,7 @@
   vars:
     __kong_database_new: "{{ lookup('holdfast.platform.credentials', __kong_database_logins, phase='verified', version='next') }}"
 
-- name: Make sure that the old one is refused
+- name: Verify that the old password is rejected
   holdfast.platform.credentials:
     state: refused
     credentials: "{{ __kong_database_old }}"

@@ -1,5 +1,5 @@
 ---
-- name: Log in to the database as Kong does
+- name: Log in to the database with Kong's credentials
   holdfast.platform.credentials:
     state: accepted
     credentials: "{{ lookup('holdfast.platform.credentials', __kong_database_logins) }}"

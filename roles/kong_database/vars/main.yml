@@ -8,7 +8,7 @@ __kong_database_files:
   /etc/systemd/system/holdfast-kong-database.service: {effect: restart}
 __kong_database_port: "{{ lookup('holdfast.platform.port', 'kong_database', 'database') }}"
 
-# What Kong logs in with, and where.
+# Kong's credentials and connection settings.
 __kong_database_logins:
   - secret: kong_database/password
     user: kong_app

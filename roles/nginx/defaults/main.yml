@@ -1,10 +1,10 @@
 ---
 # Sites
 # -----
-# Sites by name, each with `paths` and what answers there: a `service` of this site, servers (`to`) or `files`. docs/services/nginx.md has all keys.
+# Sites by name, each with `paths` that route to a `service` of this site, to servers (`to`) or to `files`. See docs/services/nginx.md for all keys.
 nginx_sites: {}
 
-# Further DNS names and IP addresses for the certificate from the site's CA, such as a virtual IP.
+# Additional DNS names and IP addresses for the certificate from the site CA, such as a virtual IP.
 nginx_names: []
 
 # Extra directives of the `http` block, as in nginx.conf: one string, or a list of lines.
@@ -12,19 +12,19 @@ nginx_directives: ""
 
 # Clients
 # -------
-# Connections that each processor serves at a time.
+# Maximum number of simultaneous connections per worker process (`worker_connections`).
 nginx_connections: 4096
 
-# Largest request body; 0 for no limit.
+# Maximum request body size; 0 for no limit.
 nginx_body_size: 10M
 
-# Buffer for headers. All headers of a backend's response must fit into it, and so must each header of a request.
+# Header buffer size. It must hold all headers of a backend response, and each single request header.
 nginx_header_size: 16KiB
 
-# Addresses and networks of load balancers in front of nginx. Their X-Forwarded-For header gives the client's address.
+# Addresses and networks of load balancers in front of nginx. Their X-Forwarded-For header provides the client address.
 nginx_trusted_proxies: []
 
-# Headers of every answer.
+# Headers added to every response.
 nginx_headers:
   Strict-Transport-Security: max-age=31536000
   X-Content-Type-Options: nosniff
@@ -36,11 +36,11 @@ nginx_headers:
 # Failures after which a request goes to the next backend, as in `proxy_next_upstream`. An empty list disables retries.
 nginx_retry_on: [error, timeout]
 
-# How many backends one request may try.
+# Maximum number of backends to try per request.
 nginx_tries: 3
 
-# Failures after which a backend is skipped for `nginx_fail_timeout`, as long as others work; 0 never skips one.
+# Number of failures after which a backend is skipped for `nginx_fail_timeout`, while others are available; 0 disables this.
 nginx_max_fails: 3
 
-# How long failures of a backend are counted, and how long it is then skipped.
+# Period in which the failures of a backend are counted, and for which the backend is then skipped.
 nginx_fail_timeout: 10s

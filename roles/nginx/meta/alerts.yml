@@ -8,5 +8,5 @@ groups:
         for: 2m
         labels: {severity: critical, service: nginx}
         annotations:
-          summary: "{{ $labels.job }} on {{ $labels.host }} has not answered for 2 minutes"
+          summary: "{{ $labels.job }} on {{ $labels.host }} has not responded for 2 minutes"
           runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#memberdown

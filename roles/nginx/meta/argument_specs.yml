@@ -1,16 +1,16 @@
 ---
 argument_specs:
   main:
-    short_description: Run nginx
+    short_description: Deploy nginx
     description: The variables of defaults/main.yml, with their types.
     options:
       nginx_sites:
-        description: 'Sites by name, each with `paths` and what answers there: a `service` of this site, servers (`to`) or
-          `files`. docs/services/nginx.md has all keys.'
+        description: Sites by name, each with `paths` that route to a `service` of this site, to servers (`to`) or to `files`.
+          See docs/services/nginx.md for all keys.
         type: dict
         default: {}
       nginx_names:
-        description: Further DNS names and IP addresses for the certificate from the site's CA, such as a virtual IP.
+        description: Additional DNS names and IP addresses for the certificate from the site CA, such as a virtual IP.
         type: list
         elements: str
         default: []
@@ -19,26 +19,25 @@ argument_specs:
         type: raw
         default: ''
       nginx_connections:
-        description: Connections that a host serves at a time.
+        description: Maximum number of simultaneous connections per worker process (`worker_connections`).
         type: int
         default: 4096
       nginx_body_size:
-        description: Largest request body; 0 for no limit.
+        description: Maximum request body size; 0 for no limit.
         type: raw
         default: 10M
       nginx_header_size:
-        description: Buffer for headers. All headers of a backend's response must fit into it, and so must each header of
-          a request.
+        description: Header buffer size. It must hold all headers of a backend response, and each single request header.
         type: raw
         default: 16KiB
       nginx_trusted_proxies:
-        description: Addresses and networks of load balancers in front of nginx. Their X-Forwarded-For header gives the client's
-          address.
+        description: Addresses and networks of load balancers in front of nginx. Their X-Forwarded-For header provides the
+          client address.
         type: list
         elements: str
         default: []
       nginx_headers:
-        description: Headers of every answer.
+        description: Headers added to every response.
         type: dict
         default:
           Strict-Transport-Security: max-age=31536000
@@ -66,19 +65,19 @@ argument_specs:
           - error
           - timeout
       nginx_tries:
-        description: How many backends one request may try.
+        description: Maximum number of backends to try per request.
         type: raw
         default: 3
       nginx_max_fails:
-        description: Failures after which a backend is skipped for `nginx_fail_timeout`, as long as others work; 0 never skips
-          one.
+        description: Number of failures after which a backend is skipped for `nginx_fail_timeout`, while others are available;
+          0 disables this.
         type: raw
         default: 3
       nginx_fail_timeout:
-        description: How long failures of a backend are counted, and how long it is then skipped.
+        description: Period in which the failures of a backend are counted, and for which the backend is then skipped.
         type: raw
         default: 10s
   verify:
-    short_description: Ask nginx
-    description: Reads only. Takes the variables of the entry point main.
+    short_description: Check that nginx is ready
+    description: Read-only. Uses the variables of the main entry point.
     options: {}

@@ -1,5 +1,5 @@
 ---
-# What the rest of the house knows of nginx, which clients meet first.
+# Service descriptor for nginx, the reverse proxy that clients connect to.
 tier: edge
 kind: replicated
 after: [base, consul_names]                    # backends may have names in Consul
@@ -7,7 +7,7 @@ ports:
   http: {number: 80}
   https: {number: 443}
   metrics: {number: 9113}
-  exporter: {number: 19113, closed: true}      # on the host itself only
+  exporter: {number: 19113, closed: true}      # localhost only
 flows:
   - {from: clients, to: http}
   - {from: clients, to: https}

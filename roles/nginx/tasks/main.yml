@@ -5,7 +5,7 @@
 
 - name: Read the name servers and local names of the host
   ansible.builtin.command:
-    argv: [awk, "{print}", /etc/resolv.conf, /etc/hosts] # unlike cat, it ends the last line of each file
+    argv: [awk, "{print}", /etc/resolv.conf, /etc/hosts] # unlike cat, awk terminates the last line of each file
   check_mode: false
   changed_when: false
   register: __nginx_resolver

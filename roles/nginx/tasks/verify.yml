@@ -1,5 +1,5 @@
 ---
-- name: Ask nginx
+- name: Check that nginx is ready
   holdfast.platform.host_health:
     units: "{{ __nginx_units }}"
-    urls: [{url: "{{ __nginx_ready }}", ca: "{{ __nginx_trusted }}", says: nginx does not answer}]
+    urls: [{url: "{{ __nginx_ready }}", ca: "{{ __nginx_trusted }}", says: nginx does not respond}]

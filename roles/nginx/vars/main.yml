@@ -1,7 +1,7 @@
 ---
 __nginx_packages: "{{ ['nginx', 'ca-certificates'] + (['prometheus-nginx-exporter'] if __nginx_exported else []) }}"
 __nginx_unit: nginx.service
-# It runs where somebody asks. nginx itself lets in who shows a certificate, and hands the question on.
+# The exporter runs only if it is scraped. nginx verifies the client certificate and proxies the request to it.
 __nginx_exported: "{{ lookup('holdfast.platform.sources', 'nginx', 'metrics') | length > 0 }}"
 __nginx_exporter: prometheus-nginx-exporter.service
 __nginx_exporter_address: "127.0.0.1:{{ lookup('holdfast.platform.port', 'nginx', 'exporter') }}"
@@ -19,14 +19,14 @@ __nginx_ejection: >-
   max_fails={{ nginx_max_fails | holdfast.platform.typed('nginx_max_fails') }}
   fail_timeout={{ nginx_fail_timeout | holdfast.platform.typed('nginx_fail_timeout') }}s
 
-# One certificate for the names of all sites that bring none.
+# One certificate for all sites that have no custom certificate.
 __nginx_certificates:
   nginx:
     owner: root
     usage: [server, client]
     names: "{{ __nginx_served.sites | rejectattr('own') | map(attribute='names') | flatten + nginx_names | holdfast.platform.listed }}"
 
-# Certificates of a site's own, and who may log in: a file for each.
+# The configuration, plus a file for each custom certificate, key, backend CA and basic authentication login.
 __nginx_files: >-
   {%- set served = __nginx_served -%}
   {%- set files = {'/etc/nginx/nginx.conf': {'mode': '0600' if served.secret else '0644'},

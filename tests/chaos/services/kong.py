@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Kong: the same clients as those of nginx, and logs of the same form."""
+"""Chaos tests for Kong, which uses the same clients and log format as nginx."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ from tests.chaos.services.nginx import ZONE, Nginx
 
 
 class Kong(Nginx):
-    """A member in each zone; Prometheus is behind them."""
+    """One member in each zone, with Prometheus as the backend."""
 
     name = "kong"
     port = 8443

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""nginx: a client that asks for a service behind it by its name, and the logs that say which requests were answered."""
+"""Chaos tests for nginx: a client requests a backend by host name, and the access logs show the served requests."""
 
 from __future__ import annotations
 
@@ -18,16 +18,16 @@ from tests.chaos import faults
 from tests.chaos.judge import Limits
 from tests.chaos.services import Service
 
-#: What Holdfast promises when a zone is lost.
+#: The limits that Holdfast guarantees during a zone failure.
 ZONE = Limits(gap=5.0)
-#: Prometheus answers for a label of any name.
+#: Prometheus accepts any label name.
 PATH = "/api/v1/label/chaos_RUN_NUMBER/values"
 
 
 def refusal(address: str, port: int, name: str) -> str:
-    """Why Prometheus does not ask for a login at an address; empty when it does."""
+    """Return why an address does not respond with Prometheus' login challenge, or an empty string if it does."""
     tls = ssl.create_default_context()
-    tls.check_hostname, tls.verify_mode = False, ssl.CERT_NONE  # the clients check it
+    tls.check_hostname, tls.verify_mode = False, ssl.CERT_NONE  # the clients verify the certificate
     try:
         with socket.create_connection((address, port), timeout=3) as plain:
             connection = http.client.HTTPConnection(name)
@@ -35,12 +35,12 @@ def refusal(address: str, port: int, name: str) -> str:
             connection.request("GET", "/-/ready")
             status = connection.getresponse().status
     except (OSError, http.client.HTTPException) as error:
-        return str(error) or "no answer"
+        return str(error) or "no response"
     return "" if status == http.client.UNAUTHORIZED else f"status {status}"
 
 
 class Nginx(Service):
-    """Hosts in all zones, each with the same sites; Prometheus is behind them."""
+    """Hosts in all zones with the same sites, and Prometheus as the backend."""
 
     name = "nginx"
     client = Path(__file__).with_name("nginx_client.py")
@@ -54,7 +54,7 @@ class Nginx(Service):
 
     @cached_property
     def servers(self) -> Sequence[str]:
-        """Who answers behind it."""
+        """The backend hosts."""
         return self.lab.group("prometheus")
 
     @cached_property
@@ -74,15 +74,15 @@ class Nginx(Service):
             "timeout": 1,
         }
 
-    def prepare(self, host: str, run: str) -> Mapping[str, Any]:  # noqa: ARG002 - Python is all that it needs
+    def prepare(self, host: str, run: str) -> Mapping[str, Any]:  # noqa: ARG002 - the client needs only Python
         return {**self._settings, "path": PATH.replace("RUN", run)}
 
     def leader(self) -> str:
-        """Nobody leads: the first is as good as another."""
+        """Return the first member, because there is no leader."""
         return self.members[0]
 
     def trouble(self) -> str:
-        """Who gives no answer for the service behind, or does not answer there."""
+        """Describe the first proxy or backend that does not respond correctly, or return an empty string."""
         name = self._settings["name"]
         for host in self.members:
             if reason := refusal(self.lab.address(host), self.port, name):
@@ -93,15 +93,15 @@ class Nginx(Service):
         return ""
 
     def present(self, run: str) -> Mapping[str, Sequence[int]]:
-        """The numbers for which any member says that it gave an answer."""
-        wanted = PATH.replace("RUN", run).partition("NUMBER")[0]
+        """Return the numbers of the requests that any member logged as successful."""
+        prefix = PATH.replace("RUN", run).partition("NUMBER")[0]
         find = (
-            rf"""grep -F '"path":"{wanted}' {self.log} | grep -F '"status":200' | grep -oP 'chaos_{run}_\K\d+'; true"""
+            rf"""grep -F '"path":"{prefix}' {self.log} | grep -F '"status":200' | grep -oP 'chaos_{run}_\K\d+'; true"""
         )
         return {"all": sorted({int(number) for host in self.members for number in self.lab.run(host, find).split()})}
 
 
-#: Its workers, too.
+#: Also kills the workers.
 KILL = "systemctl kill -s KILL nginx; systemctl start nginx"
 
 SERVICE = Nginx

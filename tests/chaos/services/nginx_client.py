@@ -1,10 +1,10 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What asks a proxy at the edge: a request for each number, with a connection of its own, by the standard library.
+"""A client for an edge proxy. It sends one request per number on a new connection, using only the standard library.
 
-As browsers do, it takes the next address of the name when one gives no connection. A request is never sent twice.
-Runs on a host of the site, beside tests/chaos/writer.py; what it is told comes from services/nginx.py.
+Like a browser, it tries the next address if a connection fails. A request is never sent twice.
+It runs on a host of the site, next to tests/chaos/writer.py, with settings from services/nginx.py.
 """
 
 from __future__ import annotations
@@ -17,18 +17,18 @@ from typing import Any
 
 
 class RefusedError(OSError):
-    """No answer was given, or another one than 200."""
+    """The request got no response, or a status other than 200."""
 
 
 class Client:
-    """A client of a name. settings: hosts, port, name, ca, path (with NUMBER in it), authorization, timeout."""
+    """A client for one host name. settings: hosts, port, name, ca, path (containing NUMBER), authorization, timeout."""
 
     def __init__(self, settings: dict[str, Any]) -> None:
         self.settings = settings
         self.tls = ssl.create_default_context(cafile=settings["ca"])
 
     def connect(self) -> http.client.HTTPConnection:
-        """Reach a host that answers. Raises RefusedError when none does."""
+        """Connect to a reachable host. Raises RefusedError if there is none."""
         name, reasons = self.settings["name"], []
         for host in random.sample(self.settings["hosts"], len(self.settings["hosts"])):
             try:
@@ -42,21 +42,21 @@ class Client:
         raise RefusedError("; ".join(reasons))
 
     def write(self, number: int) -> None:
-        """Ask once; anything but 200 is a failure."""
+        """Send one request. Any status other than 200 is a failure."""
         connection = self.connect()
         try:
             path = self.settings["path"].replace("NUMBER", str(number))
             connection.request("GET", path, headers={"Authorization": self.settings["authorization"]})
-            answer = connection.getresponse()
-            said = answer.read()
-            if answer.status != http.client.OK:
-                raise RefusedError(f"{answer.status} {answer.reason}: {said[:200]!r}")
+            response = connection.getresponse()
+            body = response.read()
+            if response.status != http.client.OK:
+                raise RefusedError(f"{response.status} {response.reason}: {body[:200]!r}")
         finally:
             connection.close()
 
     def refused(self, error: Exception) -> bool:
-        """Tell whether no answer is in a log: one that came too late is."""
+        """Return whether the request is definitely not logged as successful. A request that timed out may be."""
         return isinstance(error, RefusedError)
 
     def close(self) -> None:
-        """Nothing is open between two requests."""
+        """Do nothing, because no connection stays open between requests."""

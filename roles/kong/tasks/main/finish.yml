@@ -1,6 +1,6 @@
 ---
-# Older members could not use the database any more, so all that have it must run the same version by now.
-- name: Ask the member which version it runs
+# Older versions cannot use the database after `finish`, so all members with a database must already run the same version.
+- name: Query the running Kong version
   ansible.builtin.uri:
     url: "{{ __kong_admin.url }}"
     ca_path: "{{ __kong_admin.ca }}"
@@ -8,9 +8,9 @@
     client_key: "{{ __kong_admin.key }}"
   register: __kong_asked
   check_mode: false
-  failed_when: false # one that does not answer may run any
+  failed_when: false # a member that does not respond could run any version
 
-- name: Finish it
+- name: Finish the migrations if all members run the same version
   holdfast.platform.kong_migrations:
     state: finished
   when:
