@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The cluster, as this scenario's tests use it."""
+"""Helpers and fixtures for this scenario's Redis cluster."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ from tests.integration.conftest import ROOT, RunningLab
 
 MEMBERS = ("data-a1", "data-b1", "data-c1")
 CLI = "/usr/local/lib/holdfast/redis/cli"
-#: Leaves what a host has that never had the service, packages aside.
+#: Resets a host to its state before Redis was deployed, except for the packages.
 EMPTY = (
     "systemctl disable -q --now redis-sentinel redis-server holdfast-backup-redis.timer;"
     " rm -rf /var/lib/redis/* /var/lib/holdfast/backup/redis /etc/redis/holdfast* /etc/holdfast/{redis,backup/redis}"
@@ -29,34 +29,34 @@ class Redis:
     lab: RunningLab
 
     def cli(self, command: str, host: str = MEMBERS[0], *, check: bool = True) -> str:
-        """What redis-cli prints on a member, as its administrator."""
+        """Run redis-cli on a member as the administrator, and return its output."""
         return self.lab.run(host, f"{CLI} {command}", check=check).strip()
 
     def sentinel(self, command: str, host: str = MEMBERS[0]) -> str:
-        """What the Sentinel of a member says."""
+        """Run a SENTINEL command on a member, and return its output."""
         return self.cli(f"-s sentinel {command}", host)
 
     def info(self, host: str, section: str = "replication") -> dict[str, str]:
-        """What a member says of itself."""
+        """Return a member's INFO fields."""
         lines = self.cli(f"info {section}", host).splitlines()
         return dict(line.strip().split(":", 1) for line in lines if ":" in line)
 
     def primary(self, host: str = MEMBERS[0]) -> str:
-        """The name of the one that a member's Sentinel calls the primary."""
+        """Return the name of the primary, according to a member's Sentinel."""
         address = self.sentinel("get-master-addr-by-name lab", host).split()[0]
         return next(name for name in MEMBERS if self.lab.address(name) == address)
 
     def replicas(self) -> list[str]:
-        """The others."""
+        """Return the names of the replicas."""
         leader = self.primary()
         return [name for name in MEMBERS if name != leader]
 
     def started(self, host: str, unit: str = "redis-server") -> str:
-        """When a unit's program began."""
+        """Return the start time of a unit's main process."""
         return self.lab.run(host, f"systemctl show -P ExecMainStartTimestampMonotonic {unit}").strip()
 
     def settled(self) -> bool:
-        """Whether one leads, and the others follow it."""
+        """Return whether there is one primary and all other members replicate from it."""
         leaders = {self.primary(host) for host in MEMBERS}
         if len(leaders) != 1:
             return False
@@ -65,16 +65,16 @@ class Redis:
         return facts["role"] == "master" and len(online) == len(MEMBERS) - 1
 
     def play(self, name: str, *options: str) -> subprocess.CompletedProcess[str]:
-        """Run one of the site's playbooks, for Redis alone."""
+        """Run one of the site's playbooks for Redis only."""
         return self.lab.play(ROOT / "playbooks" / f"{name}.yml", "--tags", "redis", *options)
 
 
 def given_up(refused: subprocess.CompletedProcess[str]) -> tuple[str, str]:
-    """The option that lets a new cluster take the place of the one that a run has named."""
+    """Return the option that confirms losing the previous cluster, from the output of a refused run."""
     assert refused.returncode == 2
-    named = re.search(r"site_give_up=(redis/[0-9a-f]+)", refused.stdout)
-    assert named, refused.stdout[-3000:]
-    return "-e", f"site_give_up={named[1]}"
+    match = re.search(r"site_give_up=(redis/[0-9a-f]+)", refused.stdout)
+    assert match, refused.stdout[-3000:]
+    return "-e", f"site_give_up={match[1]}"
 
 
 @pytest.fixture(scope="session")

@@ -3,33 +3,33 @@
   hosts: all
   gather_facts: false
   tasks:
-    - name: Create the secrets that are missing
+    - name: Create the missing secrets
       holdfast.platform.secrets:
         extra: "{{ site_secrets | default({}) }}"
       run_once: true
 
-- name: Base
-  hosts: redis:backup_store:tier_app      # an application writes while passwords are replaced
+- name: Apply the base role
+  hosts: redis:backup_store:tier_app      # an application writes during password rotations
   gather_facts: false
   become: true
   roles:
     - holdfast.platform.base
 
-- name: Backup store
+- name: Deploy the backup stores
   hosts: backup_store
   gather_facts: false
   become: true
   roles:
     - holdfast.platform.backup_store
 
-- name: Etcd
+- name: Deploy etcd
   hosts: etcd
   gather_facts: false
   become: true
   roles:
     - holdfast.platform.etcd
 
-- name: Redis
+- name: Deploy Redis
   hosts: redis
   gather_facts: false
   become: true

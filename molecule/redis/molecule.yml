@@ -1,5 +1,5 @@
 ---
-# Redis across three zones: it forms, survives its primary, takes settings, and refuses bad ones.
+# Redis across three zones: bootstrap, failover, configuration changes, and rejection of invalid settings.
 scenario:
   name: redis
   # Check mode and second runs are covered by the scenarios `smoke`, `full` and `site`.

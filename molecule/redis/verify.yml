@@ -1,13 +1,13 @@
 ---
-- name: Redis
+- name: Verify Redis
   hosts: redis
   gather_facts: false
   become: true
   tasks:
-    - name: Verify
+    - name: Run the role's checks
       ansible.builtin.import_role:
         name: holdfast.platform.redis
         tasks_from: verify.yml
 
-- name: Look from outside
+- name: Run the Testinfra tests
   ansible.builtin.import_playbook: ../shared/testinfra.yml

@@ -6,51 +6,51 @@ from __future__ import annotations
 
 
 class ModuleDocFragment:
-    """How the members of a Redis cluster are reached."""
+    """Connection options for the members of a Redis cluster."""
 
     DOCUMENTATION = r"""
 options:
   members:
-    description: Addresses of all servers by the members' names, C(host:port) each.
+    description: Address (C(host:port)) of each server, by member name.
     type: dict
     required: true
   sentinels:
-    description: Addresses of all Sentinels by the members' names, C(host:port) each.
+    description: Address (C(host:port)) of each Sentinel, by member name.
     type: dict
     required: true
   cluster:
-    description: Name by which the Sentinels know the cluster.
+    description: Master name under which the Sentinels monitor the cluster.
     type: str
     required: true
   ca:
-    description: File with the authorities that sign the members' certificates.
+    description: File with the CAs that sign the members' certificates.
     type: path
     required: true
   user:
-    description: User who asks.
+    description: User to authenticate as.
     type: str
     required: true
   passwords:
-    description: Passwords of which one is the user's. In the middle of a rotation there are two.
+    description: Candidate passwords of the user. During a rotation, there are two.
     type: list
     elements: str
     required: true
   topology:
-    description: V(sentinel) for a primary with replicas that Sentinels watch, V(cluster) for shards.
+    description: V(sentinel) for one primary with replicas, monitored by Sentinels. V(cluster) for Redis Cluster.
     type: str
     choices: [sentinel, cluster]
     default: sentinel
   zones:
-    description: Zones of the members by their names, for shards.
+    description: Zone of each member, by name. Used with Redis Cluster.
     type: dict
     default: {}
   replicas:
-    description: How many replicas each shard is to have at least.
+    description: Minimum number of replicas for each shard.
     type: int
     default: 1
 """
 
-    # What a module that keeps a member is told besides.
+    # Additional options of the modules that manage a member.
     MEMBER = r"""
 options:
   name:
@@ -58,20 +58,20 @@ options:
     type: str
     required: true
   here:
-    description: Addresses at which the programs of this host reach its server and its Sentinel.
+    description: Local addresses of this host's server and Sentinel.
     type: dict
     required: true
     suboptions:
       server:
-        description: The server's, C(host:port).
+        description: Address of the server, as C(host:port).
         type: str
         required: true
       sentinel:
-        description: The Sentinel's, C(host:port).
+        description: Address of the Sentinel, as C(host:port).
         type: str
         required: true
   directories:
-    description: Where the server and the Sentinel keep what is their own.
+    description: Data directories of the server and the Sentinel.
     type: dict
     required: true
     suboptions:
@@ -84,7 +84,7 @@ options:
         type: path
         required: true
   users:
-    description: All users that there are to be; others go.
+    description: The complete list of users. All other users are deleted.
     type: list
     elements: dict
     required: true
@@ -94,50 +94,50 @@ options:
         type: str
         required: true
       passwords:
-        description: All passwords that are accepted. Without one the user is there, and can't log in.
+        description: All accepted passwords. A user without a password exists but cannot log in.
         type: list
         elements: str
         required: true
       commands:
         description:
-          - What the user may do at the servers, as C(ACL SETUSER) spells it. Empty for one that is not to be there.
+          - Command rules on the servers, in C(ACL SETUSER) syntax. If empty, the user is not created on the servers.
         type: list
         elements: str
         default: []
       keys:
-        description: Patterns of the keys that it may touch.
+        description: Patterns of the keys that the user can access.
         type: list
         elements: str
         default: []
       channels:
-        description: Patterns of the channels that it may use.
+        description: Patterns of the Pub/Sub channels that the user can access.
         type: list
         elements: str
         default: []
       discovery:
-        description: What it may do at the Sentinels. Empty for one that is not to be there.
+        description: Command rules on the Sentinels. If empty, the user is not created on the Sentinels.
         type: list
         elements: str
         default: []
   watch:
-    description: How the Sentinels watch.
+    description: Monitoring settings of the Sentinels.
     type: dict
     required: true
     suboptions:
       quorum:
-        description: How many of them have to agree that the primary is down.
+        description: Number of Sentinels that must agree that the primary is down.
         type: int
         required: true
       down_after:
-        description: Milliseconds without an answer after which a Sentinel takes a member for down.
+        description: Milliseconds without a reply before a Sentinel considers a member down.
         type: int
         required: true
       failover_timeout:
-        description: Milliseconds that the steps of a failover may take.
+        description: Timeout for the steps of a failover, in milliseconds.
         type: int
         required: true
       user:
-        description: User with which they enter servers and other Sentinels.
+        description: User that the Sentinels use to authenticate to servers and to other Sentinels.
         type: str
         required: true
       password:

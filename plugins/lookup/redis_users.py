@@ -1,22 +1,22 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Look up the users of Redis that secrets stand for."""
+"""Look up Redis users and their passwords."""
 
 from __future__ import annotations
 
 DOCUMENTATION = r"""
 name: redis_users
-short_description: Users of Redis, with the passwords that it has to accept now
+short_description: Redis users with their currently valid passwords
 version_added: 0.1.0
 author: [Holdfast founders (@holdfast)]
 description:
-  - Takes users by name. Each names its C(secret), and the C(keys) (patterns) that it may touch; C(channels) it may
-    use, by default none; C(commands) as C(ACL SETUSER) spells them, by default all that are neither dangerous nor
-    administrative; C(discovery), what it may do at the Sentinels, by default what a client needs that asks them for
-    the primary.
-  - Each of these lists may be a text as well, with a space between its items.
-  - Redis knows several passwords of a user. In the middle of a rotation there are the old one and the new one.
+  - Takes a mapping of users by name. Each user has a C(secret) and the C(keys) patterns that it can access.
+    C(channels) lists its Pub/Sub channels, and defaults to none. C(commands) uses C(ACL SETUSER) syntax, and defaults
+    to all commands that are neither dangerous nor administrative. C(discovery) lists its commands on the Sentinels, and
+    defaults to those that a client needs to discover the primary.
+  - Each of these lists can also be a space-separated string.
+  - A Redis user can have several passwords. During a rotation, it has both the old and the new one.
 options:
   _terms:
     description: The mapping of users.
@@ -25,14 +25,15 @@ options:
     required: true
   drained:
     description:
-      - Instead of the users, the moment (ISO 8601, in UTC) by name of each one whose secret's rotation is at the phase
-        V(drained), in the hands of this run. Connections from before that moment came with the old value.
+      - Return a mapping of user names to cutoff times (ISO 8601, in UTC) instead of the users. It contains each user
+        whose secret this run is rotating and is in the V(drained) phase. Connections opened before the cutoff used the
+        old password.
     type: bool
     default: false
 """
 
 EXAMPLES = r"""
-- name: Show who may log in
+- name: Show the users that can log in
   ansible.builtin.debug:
     msg: "{{ lookup('holdfast.platform.redis_users', users) | map(attribute='name') }}"
   vars:
@@ -42,7 +43,7 @@ EXAMPLES = r"""
 RETURN = r"""
 _raw:
   description:
-    - One item, the list of users as M(holdfast.platform.redis_state) takes them; or the mapping.
+    - A single item, either the list of users for M(holdfast.platform.redis_state) or the mapping of cutoff times.
   type: list
   elements: raw
 """
@@ -61,9 +62,9 @@ from ansible_collections.holdfast.platform.plugins.plugin_utils._site.inputs imp
 
 KEYS = ("secret", "keys", "channels", "commands", "discovery")
 COMMANDS = ("+@all", "-@admin", "-@dangerous", "+info", "+role")
-#: What is no matter of one's own keys: functions that others run with their rights, and names of all keys.
+#: Commands that key patterns do not limit: functions run with their callers' permissions; the rest see all key names.
 SHARED = ("-function", "-scan", "-randomkey", "-dbsize")
-#: What clients send to a Sentinel, https://redis.io/docs/latest/develop/reference/sentinel-clients/.
+#: The commands that clients send to a Sentinel, https://redis.io/docs/latest/develop/reference/sentinel-clients/.
 DISCOVERY = (
     "+ping",
     "+role",
@@ -88,41 +89,41 @@ class LookupModule(LookupBase):
     def run(
         self, terms: list[Any], variables: dict[str, Any] | None = None, **kwargs: Any
     ) -> list[list[dict[str, Any]]] | list[dict[str, str]]:
-        """Return a list that holds the list of users, or the mapping."""
+        """Return a single-item list with the users or the cutoff times."""
         self.set_options(var_options=variables, direct=kwargs)
         if len(terms) != 1 or not isinstance(terms[0], Mapping):
-            raise AnsibleError("give one mapping of users")
+            raise AnsibleError("expected one mapping of users")
         with reader(variables or {}, self._templar, self._loader) as read:
             if self.get_option("drained"):
                 return [_leaving(terms[0], read)]
-            return [[_user(str(name), given or {}, read) for name, given in terms[0].items()]]
+            return [[_user(str(name), spec or {}, read) for name, spec in terms[0].items()]]
 
 
-def _user(name: str, given: Mapping[str, Any], read: Callable[[str], Secret]) -> dict[str, Any]:
-    where = f"redis_users.{name}"
-    unknown = sorted(set(given) - set(KEYS))
+def _user(name: str, spec: Mapping[str, Any], read: Callable[[str], Secret]) -> dict[str, Any]:
+    key_path = f"redis_users.{name}"
+    unknown = sorted(set(spec) - set(KEYS))
     if unknown:
-        raise SecretsError(f"{where}.{unknown[0]}: is not known; a user has {', '.join(KEYS)}")
-    if not given.get("secret"):
-        raise SecretsError(f"{where}.secret: has to name a secret, <owner>/<name>")
-    secret = read(str(given["secret"]))
+        raise SecretsError(f"{key_path}.{unknown[0]}: unknown key; valid keys are {', '.join(KEYS)}")
+    if not spec.get("secret"):
+        raise SecretsError(f"{key_path}.secret: must name a secret, as <owner>/<name>")
+    secret = read(str(spec["secret"]))
     if secret.policy is not None and secret.policy.rotation == "alternate":
         raise SecretsError(
-            f"{where}.secret: {given['secret']} alternates, and Redis knows two passwords: make it 'dual'"
+            f"{key_path}.secret: {spec['secret']} uses alternate rotation, but Redis supports two passwords: use 'dual'"
         )
-    keys = words(given.get("keys") or [], f"{where}.keys")
+    keys = words(spec.get("keys") or [], f"{key_path}.keys")
     commands = COMMANDS if "*" in keys else (*COMMANDS, *SHARED)
     return {
         "name": name,
         "passwords": rotation.passwords(secret),
         "keys": keys,
-        "channels": words(given.get("channels") or [], f"{where}.channels"),
-        "commands": words(given.get("commands", commands), f"{where}.commands"),
-        "discovery": words(given.get("discovery", DISCOVERY), f"{where}.discovery"),
+        "channels": words(spec.get("channels") or [], f"{key_path}.channels"),
+        "commands": words(spec.get("commands", commands), f"{key_path}.commands"),
+        "discovery": words(spec.get("discovery", DISCOVERY), f"{key_path}.discovery"),
     }
 
 
 def _leaving(users: Mapping[str, Any], read: Callable[[str], Secret]) -> dict[str, str]:
-    found = {str(name): read(str(given["secret"])) for name, given in users.items()}
-    mine = {name: secret for name, secret in found.items() if rotation.at(secret, "drained", controller.name())}
-    return {name: secret.journal.switched for name, secret in sorted(mine.items()) if secret.journal}
+    secrets = {str(name): read(str(spec["secret"])) for name, spec in users.items()}
+    draining = {name: secret for name, secret in secrets.items() if rotation.at(secret, "drained", controller.name())}
+    return {name: secret.journal.switched for name, secret in sorted(draining.items()) if secret.journal}

@@ -7,38 +7,39 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: redis_adopt
-short_description: Let a new Redis cluster begin with the data of a server that was there before
+short_description: Seed a new Redis cluster with the data of an existing server
 version_added: 0.1.0
 author:
   - Holdfast founders (@holdfast)
 description:
-  - For the host that leads a cluster which has just been formed, before its first start.
-  - The server writes all its data and is stopped. Ours begins with a copy; the data themselves stay where they are.
-  - What speaks against it is found before the server stops, and told at once.
+  - Runs on the primary of a newly bootstrapped cluster, before its first start.
+  - Saves all data of the existing server and stops it. The new server starts from a copy of the snapshot, and the
+    original data stays in place.
+  - Preflight checks run before the server is stopped, and their problems are reported together.
 attributes:
   check_mode:
     support: full
-    description: Says that it would.
+    description: Always reports a change.
   diff_mode:
     support: none
-    description: Data have no diff.
+    description: Data is not shown as a diff.
 options:
   data_dir:
     description: The data directory of the new server.
     type: path
     required: true
   maxmemory:
-    description: How much the new server may keep, as its settings say it. The data have to fit.
+    description: Memory limit of the new server, in redis.conf syntax. The data must fit within it.
     type: str
     default: '0'
   unit:
-    description: The unit of both servers.
+    description: The systemd unit, which is the same for the existing and the new server.
     type: str
     default: redis-server.service
 """
 
 EXAMPLES = r"""
-- name: Begin with the data of the server that was there
+- name: Adopt the data of the existing server
   holdfast.platform.redis_adopt:
     data_dir: /var/lib/redis/holdfast
     maxmemory: 512mb
@@ -46,7 +47,7 @@ EXAMPLES = r"""
 
 RETURN = r"""
 taken:
-  description: How many keys were taken over, expired ones too.
+  description: Number of adopted keys, including expired ones.
   type: int
   returned: not in check mode
 """
@@ -69,18 +70,18 @@ def main() -> None:
         },
         supports_check_mode=True,
     )
-    given = module.params
+    params = module.params
     if module.check_mode:
         module.exit_json(changed=True)
-    place = Path(given["data_dir"])
+    data_dir = Path(params["data_dir"])
     try:
         server = adopt.Server.of(data.settings(adopt.CONFIGURATION))
-        if member.read_units([given["unit"]])[0].runs:
-            adopt.save(server, given["unit"], adopt.size(given["maxmemory"]), place.parent)
-        taken = adopt.take(server, place)
+        if member.read_units([params["unit"]])[0].runs:
+            adopt.save(server, params["unit"], adopt.size(params["maxmemory"]), data_dir.parent)
+        key_count = adopt.take(server, data_dir)
     except (Failed, OSError) as error:
         module.fail_json(msg=f"redis: {error}")
-    module.exit_json(changed=True, taken=taken)
+    module.exit_json(changed=True, taken=key_count)
 
 
 if __name__ == "__main__":

@@ -7,26 +7,26 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: redis_clients
-short_description: Wait until connections to Redis from before a moment are gone
+short_description: Wait until Redis connections opened before a cutoff time are closed
 version_added: 0.1.0
 author:
   - Holdfast founders (@holdfast)
 description:
-  - A connection does not tell with which of its user's passwords it was made. It tells how old it is, and one from
-    before its program was given the new value came with the old one.
-  - Asks all members, and fails with user, address and name of the connections that are left when the time is over.
+  - Redis reports the age of a connection, but not which password it used. A connection that was opened before its
+    application received the new password used the old one.
+  - Queries all members. On timeout, fails with the user, address and name of each remaining connection.
 extends_documentation_fragment:
   - holdfast.platform.redis
 attributes:
   check_mode:
     support: full
-    description: Looks once, and waits for nobody.
+    description: Checks once, without waiting.
   diff_mode:
     support: none
-    description: It only reads.
+    description: The module is read-only.
 options:
   since:
-    description: Users, and the moment (ISO 8601, in UTC) from which on connections of each are fine.
+    description: Cutoff time (ISO 8601, in UTC) for each user. Connections opened after it are ignored.
     type: dict
     required: true
   timeout:
@@ -36,14 +36,14 @@ options:
 """
 
 EXAMPLES = r"""
-- name: Wait until connections of before are gone
+- name: Wait until the old connections are closed
   holdfast.platform.redis_clients:
     since: {shop: "2026-11-21T10:00:00Z"}
 """
 
 RETURN = r"""
 connections:
-  description: What is left, in words.
+  description: Descriptions of the remaining connections.
   type: list
   elements: str
   returned: always
@@ -66,12 +66,12 @@ def main() -> None:
         },
         supports_check_mode=True,
     )
-    given = module.params
+    params = module.params
     try:
-        since = {user: rules.seconds(moment) for user, moment in given["since"].items()}
+        since = {user: rules.seconds(cutoff) for user, cutoff in params["since"].items()}
     except Failed as error:
         module.fail_json(msg=str(error))
-    gone(module, lambda: rules.look(given["members"], cluster.access(given), since))
+    gone(module, lambda: rules.look(params["members"], cluster.access(params), since))
 
 
 if __name__ == "__main__":

@@ -7,41 +7,41 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: redis_forget
-short_description: Let the Sentinels of a Redis cluster forget a member
+short_description: Remove a member from the Sentinels of a Redis cluster
 version_added: 0.1.0
 author:
   - Holdfast founders (@holdfast)
 description:
-  - Sentinels never forget a server or a Sentinel by themselves, and count those that are gone when they vote. One after
-    the other they are reset, and the next one waits until the last one has found all that are there.
-  - Refused while the member still leads, or while another one is not in service. The member itself has to be stopped
-    before, or it is found again.
+  - Sentinels never forget a server or another Sentinel automatically, and still count removed Sentinels in elections.
+    This module resets them one at a time, and waits until each has rediscovered the remaining members.
+  - Fails while the member is still the primary, or while another member is not in service. Stop the member first, or
+    the Sentinels rediscover it.
 extends_documentation_fragment:
   - holdfast.platform.redis
 attributes:
   check_mode:
     support: full
-    description: Says which Sentinels know the member.
+    description: Reports which Sentinels still list the member.
   diff_mode:
     support: none
     description: A reset has no diff.
 options:
   name:
-    description: The member that is forgotten. O(members) and O(sentinels) may have it, or not any more.
+    description: The member to remove. It does not have to be in O(members) or O(sentinels).
     type: str
     required: true
   address:
-    description: Its server's address, C(host:port); empty when nobody knows it any more.
+    description: Address of the member's server, as C(host:port). Empty if it is no longer known.
     type: str
     default: ''
   timeout:
-    description: Seconds to wait for another primary.
+    description: Seconds to wait for a new primary.
     type: int
     default: 60
 """
 
 EXAMPLES = r"""
-- name: Forget a member
+- name: Remove a member from the Sentinels
   holdfast.platform.redis_forget:
     name: data-b1
     address: 10.77.2.11:6379
@@ -49,7 +49,7 @@ EXAMPLES = r"""
 
 RETURN = r"""
 told:
-  description: Sentinels that had to forget it.
+  description: The Sentinels that were reset.
   type: list
   elements: str
   returned: always
@@ -58,7 +58,7 @@ leader:
   type: str
   returned: always
 members:
-  description: The members that stay.
+  description: The remaining members.
   type: list
   elements: str
   returned: always
@@ -82,30 +82,30 @@ def main() -> None:
         },
         supports_check_mode=True,
     )
-    given = module.params
-    name, address = given["name"], given["address"] or given["members"].get(given["name"], "")
+    params = module.params
+    name, address = params["name"], params["address"] or params["members"].get(params["name"], "")
 
-    def trouble() -> str:
+    def removal_problem() -> str:
         try:
-            rules.check_leave(cluster.look(given), name)
+            rules.check_leave(cluster.look(params), name)
         except Failed as error:
             return str(error)
         return ""
 
-    reason = until(trouble, 0 if module.check_mode else given["timeout"], 1)
+    reason = until(removal_problem, 0 if module.check_mode else params["timeout"], 1)
     if reason and not module.check_mode:
         module.fail_json(msg=f"redis: {reason}")
     try:
-        reading = cluster.look(given)
+        reading = cluster.look(params)
         if module.check_mode:
-            told = rules.remembered(reading, name, address)
+            stale = rules.remembered(reading, name, address)
         else:
-            told = rules.forget(reading, name, address, given["cluster"], cluster.access(given))
+            stale = rules.forget(reading, name, address, params["cluster"], cluster.access(params))
         leader = reading.named(cluster.primary(reading))
     except Failed as error:
         module.fail_json(msg=f"redis: {error}")
-    members = sorted(other for other in given["members"] if other != name)
-    module.exit_json(changed=bool(told), told=told, leader=leader, members=members)
+    members = sorted(other for other in params["members"] if other != name)
+    module.exit_json(changed=bool(stale), told=stale, leader=leader, members=members)
 
 
 if __name__ == "__main__":

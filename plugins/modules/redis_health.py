@@ -12,26 +12,27 @@ version_added: 0.1.0
 author:
   - Holdfast founders (@holdfast)
 description:
-  - Asks every member and every Sentinel over the network, and fails with all that is wrong.
-  - Writes a key through the Sentinels, as a client does, and reads it at every member. It is gone after a minute.
-  - Where there are shards, it writes a key of each, following the redirections from this member, and reads it at the
-    shard's replicas. Every slot has to be served, with a replica in another zone.
+  - Queries every member and every Sentinel over the network, and fails with a list of all problems.
+  - Discovers the primary through the Sentinels as a client does, writes a key, and reads it from every member. The key
+    expires after one minute.
+  - With Redis Cluster, writes a key to each shard, following redirections from this member, and reads it from the
+    shard's replicas. Every slot must be served and have a replica in another zone.
 extends_documentation_fragment:
   - holdfast.platform.redis
 attributes:
   check_mode:
     support: full
-    description: It writes one key, which expires.
+    description: Writes one key, which expires.
   diff_mode:
     support: none
-    description: It only reads.
+    description: The module changes no configuration.
 options:
   name:
     description: This member's name.
     type: str
     required: true
   timeout:
-    description: Seconds for which something may be wrong before it counts. After a failover it takes a moment.
+    description: Seconds to retry before failing. The cluster needs a moment to converge after a failover.
     type: int
     default: 20
 """
@@ -44,14 +45,14 @@ EXAMPLES = r"""
 
 RETURN = r"""
 problems:
-  description: What is wrong, in words.
+  description: Descriptions of the problems.
   type: list
   elements: str
   returned: always
 primary:
-  description: The member that leads; of shards, those that do.
+  description: The primary, or all primaries of a Redis Cluster.
   type: str
-  returned: when nothing is wrong
+  returned: success
 """
 
 from typing import Any
@@ -64,29 +65,29 @@ from ansible_collections.holdfast.platform.plugins.module_utils._redis import cl
 from ansible_collections.holdfast.platform.plugins.module_utils._redis import health as rules
 
 
-def check(given: dict[str, Any]) -> list[str]:
-    """What is wrong."""
-    if given["topology"] == "cluster":
-        return check_shards(given)
-    reading = cluster.look(given)
+def check(params: dict[str, Any]) -> list[str]:
+    """Return the cluster's problems."""
+    if params["topology"] == "cluster":
+        return check_shards(params)
+    reading = cluster.look(params)
     problems = rules.judge(reading)
     try:
-        address = rules.discover(given["sentinels"], given["cluster"], cluster.access(given))
-        problems += rules.probe(reading, given["name"], address, cluster.access(given, 10))
+        address = rules.discover(params["sentinels"], params["cluster"], cluster.access(params))
+        problems += rules.probe(reading, params["name"], address, cluster.access(params, 10))
     except Failed as error:
         problems.append(str(error))
-    asked = {**{f"the server of {name}": address for name, address in given["members"].items()}}
-    asked.update({f"the Sentinel of {name}": address for name, address in given["sentinels"].items()})
-    return problems + rules.strangers(asked, cluster.access(given))
+    endpoints = {**{f"the server of {name}": address for name, address in params["members"].items()}}
+    endpoints.update({f"the Sentinel of {name}": address for name, address in params["sentinels"].items()})
+    return problems + rules.strangers(endpoints, cluster.access(params))
 
 
-def check_shards(given: dict[str, Any]) -> list[str]:
-    """What is wrong with shards."""
-    reading = shards.look(given)
-    servers = {f"the server of {name}": address for name, address in given["members"].items()}
-    problems = shards.judge(reading, given["replicas"])
-    problems += shards.probe(reading, given["name"], cluster.access(given, 10))
-    return problems + rules.strangers(servers, cluster.access(given))
+def check_shards(params: dict[str, Any]) -> list[str]:
+    """Return the problems of a Redis Cluster."""
+    reading = shards.look(params)
+    servers = {f"the server of {name}": address for name, address in params["members"].items()}
+    problems = shards.judge(reading, params["replicas"])
+    problems += shards.probe(reading, params["name"], cluster.access(params, 10))
+    return problems + rules.strangers(servers, cluster.access(params))
 
 
 def main() -> None:
@@ -98,16 +99,16 @@ def main() -> None:
         },
         supports_check_mode=True,
     )
-    given = module.params
-    problems = until(lambda: check(given), given["timeout"], 1)
+    params = module.params
+    problems = until(lambda: check(params), params["timeout"], 1)
     if problems:
         module.fail_json(msg="redis: " + "; ".join(problems), problems=problems)
-    if given["topology"] == "cluster":
-        leading = ", ".join(node.name for node in shards.look(given).leading)
+    if params["topology"] == "cluster":
+        primaries = ", ".join(node.name for node in shards.look(params).leading)
     else:
-        reading = cluster.look(given)
-        leading = reading.named(cluster.primary(reading))
-    module.exit_json(changed=False, problems=[], primary=leading)
+        reading = cluster.look(params)
+        primaries = reading.named(cluster.primary(reading))
+    module.exit_json(changed=False, problems=[], primary=primaries)
 
 
 if __name__ == "__main__":

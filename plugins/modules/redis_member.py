@@ -7,51 +7,51 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: redis_member
-short_description: Let a host become a member of a Redis cluster
+short_description: Prepare a host to join a Redis cluster
 version_added: 0.1.0
 author:
   - Holdfast founders (@holdfast)
 description:
-  - Asks the live members and Sentinels who leads. A host without data follows that one; a host with data is what its
-    own data and files say.
-  - Writes what Redis and its Sentinel begin with, and never a file again that one of them has written itself. The one
-    exception is the file of users, of a program that does not run, or that knows none of today's passwords.
-  - A running server writes its data in the form that its next start reads, when C(appendonly) has changed in its
-    settings.
-  - Starts nothing. M(holdfast.platform.member) does, with RV(effects).
+  - Queries the running members and Sentinels for the primary. A host without data becomes its replica. A host with
+    data keeps the role in its own data and files.
+  - Writes the initial files of Redis and Sentinel, and never overwrites a file that they have rewritten. The only
+    exception is the ACL file of a process that is stopped or rejects all current passwords.
+  - If C(appendonly) has changed in the settings, makes the running server persist its data in the format that its next
+    start loads.
+  - Does not start anything. Pass RV(effects) to M(holdfast.platform.member) for that.
 extends_documentation_fragment:
   - holdfast.platform.redis
   - holdfast.platform.redis.member
 attributes:
   check_mode:
     support: full
-    description: Says what would be written.
+    description: Reports the files that would be written.
   diff_mode:
     support: none
-    description: The files hold passwords.
+    description: The files contain passwords.
 options:
   primary:
-    description: The member that leads a new cluster, or one of them. Only when all members are V(unformed).
+    description: The primary of a new cluster, or one of its primaries. Set it only when all members are V(unformed).
     type: str
     default: ''
   anew:
     description:
-      - The members are to begin anew, whatever they are now. So a restore asks for RV(candidate), and has written into
-        O(directories) beside the live ones what they begin with.
+      - Whether to reinitialize the members regardless of their current state. A restore uses this to get RV(candidate),
+        and to write the initial files into staging O(directories) next to the live ones.
     type: bool
     default: false
   owner:
-    description: The system user that the programs run as.
+    description: The system user that Redis and Sentinel run as.
     type: str
     default: redis
   units:
-    description: Units of the server and of the Sentinel.
+    description: The systemd units of the server and the Sentinel.
     type: dict
     default: {server: redis-server.service, sentinel: redis-sentinel.service}
 """
 
 EXAMPLES = r"""
-- name: Ask the live cluster about this member
+- name: Check the membership status of this host
   holdfast.platform.redis_member:
     name: "{{ inventory_hostname }}"
   register: __redis_member
@@ -63,15 +63,15 @@ standing:
   type: str
   returned: always
 asked:
-  description: Whether the other members could be asked. Check mode can't do so on a host without certificates.
+  description: Whether the other members could be queried. This is false in check mode on a host without certificates.
   type: bool
   returned: always
 candidate:
-  description: Who would lead a new cluster.
+  description: The member that would be the primary of a new cluster.
   type: str
   returned: always
 primary:
-  description: The member that leads now; empty when none does.
+  description: The current primary, or an empty string if there is none.
   type: str
   returned: always
 written:
@@ -80,11 +80,11 @@ written:
   elements: str
   returned: always
 effects:
-  description: What the files ask for, a unit and V(restart) each.
+  description: The units that the written files affect, each mapped to V(restart).
   type: dict
   returned: always
 pending:
-  description: Whether M(holdfast.platform.redis_shards) has something to do, now or once the members run.
+  description: Whether M(holdfast.platform.redis_shards) has work to do, now or once the members are running.
   type: bool
   returned: always
 """
@@ -100,76 +100,86 @@ from ansible_collections.holdfast.platform.plugins.module_utils._redis import cl
 from ansible_collections.holdfast.platform.plugins.module_utils._redis import member as rules
 
 
-def enter(given: dict[str, Any], *, check: bool) -> dict[str, Any]:
-    """Say where the host stands, and write what is missing."""
-    if given["topology"] == "cluster":
-        return enter_shards(given, check=check)
-    reading = cluster.look(given)
-    access = cluster.access(given)
-    units = member.read_units([given["units"][part] for part in ("server", "sentinel")])
-    runs = {part: unit.runs for part, unit in zip(("server", "sentinel"), units)}
-    places = {part: Path(path) for part, path in given["directories"].items()}
-    has_data = rules.has_data(places["server"])
-    states = {part: rules.answers(access, given["here"][part], runs=runs[part]) for part in places}
-    where = rules.UNFORMED if given["anew"] else rules.standing(reading, given["name"], has_data=has_data)
+def enter(params: dict[str, Any], *, check: bool) -> dict[str, Any]:
+    """Determine the host's membership status, and write the missing files."""
+    if params["topology"] == "cluster":
+        return enter_shards(params, check=check)
+    reading = cluster.look(params)
+    access = cluster.access(params)
+    units = member.read_units([params["units"][component] for component in ("server", "sentinel")])
+    running = {component: unit.runs for component, unit in zip(("server", "sentinel"), units)}
+    directories = {component: Path(path) for component, path in params["directories"].items()}
+    has_data = rules.has_data(directories["server"])
+    states = {
+        component: rules.answers(access, params["here"][component], runs=running[component])
+        for component in directories
+    }
+    status = rules.UNFORMED if params["anew"] else rules.standing(reading, params["name"], has_data=has_data)
     files = rules.seeds(
-        where,
+        status,
         reading,
-        own=given["members"][given["name"]],
-        watch=rules.watch(given),
-        **places,
-        texts={part: users.file(users.of(given["users"], sentinel=part == "sentinel")) for part in places},
+        own=params["members"][params["name"]],
+        watch=rules.watch(params),
+        **directories,
+        texts={
+            component: users.file(users.of(params["users"], sentinel=component == "sentinel"))
+            for component in directories
+        },
         states=states,
-        primary=given["members"][given["primary"]] if given["primary"] else "",
+        primary=params["members"][params["primary"]] if params["primary"] else "",
     )
-    watched = rules.watched(places["sentinel"] / rules.SENTINEL, given["cluster"])
-    lives = states["server"] == "yes" and not given["anew"]
-    kept = not check and lives and rules.keep(access, given["here"]["server"], data.settings())
+    monitored = rules.watched(directories["sentinel"] / rules.SENTINEL, params["cluster"])
+    reachable = states["server"] == "yes" and not params["anew"]
+    converted = not check and reachable and rules.keep(access, params["here"]["server"], data.settings())
     if not check:
-        rules.write(files, given["owner"])
-    changed = {part for part, place in places.items() if any(path.parent == place for path in files)}
+        rules.write(files, params["owner"])
+    changed = {
+        component for component, directory in directories.items() if any(path.parent == directory for path in files)
+    }
     return {
-        "changed": bool(files) or kept,
-        "standing": where,
-        "candidate": reading.named(rules.candidate(reading, watched)),
+        "changed": bool(files) or converted,
+        "standing": status,
+        "candidate": reading.named(rules.candidate(reading, monitored)),
         "primary": reading.named(cluster.primary(reading)),
         "written": rules.names(list(files)),
-        "effects": {given["units"][part]: "restart" for part in sorted(changed)},
+        "effects": {params["units"][component]: "restart" for component in sorted(changed)},
         "pending": False,
     }
 
 
-def enter_shards(given: dict[str, Any], *, check: bool) -> dict[str, Any]:
-    """The same where there are shards. Raises Failed when these members can't form any."""
-    reading = shards.look(given)
-    unit = given["units"]["server"]
-    place = Path(given["directories"]["server"])
-    has_data = rules.has_data(place)
-    access, here = cluster.access(given), given["here"]["server"]
-    state = rules.answers(access, here, runs=member.read_units([unit])[0].runs)
-    answered = bool(reading.living) and not given["anew"]
-    where = rules.shard_standing(has_data=has_data, answered=answered)
-    founds = not has_data and not reading.leading
-    first = shards.founders(given["zones"], given["replicas"])[0] if founds else ""
+def enter_shards(params: dict[str, Any], *, check: bool) -> dict[str, Any]:
+    """Prepare a Redis Cluster node. Raises Failed if these members cannot form a cluster."""
+    reading = shards.look(params)
+    unit = params["units"]["server"]
+    directory = Path(params["directories"]["server"])
+    has_data = rules.has_data(directory)
+    access, local_address = cluster.access(params), params["here"]["server"]
+    state = rules.answers(access, local_address, runs=member.read_units([unit])[0].runs)
+    any_reachable = bool(reading.living) and not params["anew"]
+    status = rules.shard_standing(has_data=has_data, answered=any_reachable)
+    bootstrapping = not has_data and not reading.leading
+    candidate = shards.founders(params["zones"], params["replicas"])[0] if bootstrapping else ""
     files = rules.shard_seeds(
-        where,
-        place,
-        own=given["members"][given["name"]],
-        text=users.file(users.of(given["users"])),
+        status,
+        directory,
+        own=params["members"][params["name"]],
+        text=users.file(users.of(params["users"])),
         state=state,
-        primary=given["primary"],
+        primary=params["primary"],
     )
-    kept = not check and state == "yes" and not given["anew"] and rules.keep(access, here, data.settings())
+    converted = (
+        not check and state == "yes" and not params["anew"] and rules.keep(access, local_address, data.settings())
+    )
     if not check:
-        rules.write(files, given["owner"])
+        rules.write(files, params["owner"])
     try:
-        pending = bool(files or shards.steps(reading, given["replicas"]) or shards.unsettled(reading))
+        pending = bool(files or shards.steps(reading, params["replicas"]) or shards.unsettled(reading))
     except Failed:
         pending = True
     return {
-        "changed": bool(files) or kept,
-        "standing": where,
-        "candidate": first,
+        "changed": bool(files) or converted,
+        "standing": status,
+        "candidate": candidate,
         "primary": "",
         "written": rules.names(list(files)),
         "effects": {unit: "restart"} if files else {},
@@ -192,8 +202,8 @@ def main() -> None:
         supports_check_mode=True,
     )
     try:
-        asked = not module.check_mode or Path(module.params["ca"]).exists()
-        module.exit_json(asked=asked, **enter(module.params, check=module.check_mode))
+        queried = not module.check_mode or Path(module.params["ca"]).exists()
+        module.exit_json(asked=queried, **enter(module.params, check=module.check_mode))
     except Failed as error:
         module.fail_json(msg=str(error))
 

@@ -7,38 +7,39 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: redis_restore
-short_description: Bring one member of a Redis cluster back from a copy
+short_description: Restore one member of a Redis cluster from a backup
 version_added: 0.1.0
 author:
   - Holdfast founders (@holdfast)
 description:
-  - The steps of the verb C(restore), each on all members before the next one begins.
-  - V(planned) reads what the copy holds, and says what each member begins as. It fails when these members can't take
-    the copy.
-  - V(prepared) makes the member's new data beside the old ones. With O(file) they hold that part of the copy, which is
-    fetched and checked. The running cluster is not touched. All that could fail later is tried, and told at once.
-    M(holdfast.platform.redis_member) then writes into RV(place) what else a member begins with, such as today's users.
-  - V(swapped) stops the member, keeps the old data aside, and puts the new ones in their place.
-  - V(counted) fails when the server, which has been started, has not read O(count) keys.
+  - Runs the steps of the C(restore) operation. Each step must finish on all members before the next one starts.
+  - V(planned) reads the backup's manifest and returns the role of each member. It fails if the backup cannot be
+    restored on these members.
+  - V(prepared) stages the member's new data next to the current data. With O(file), it downloads and verifies that file
+    of the backup. The running cluster is not touched. All preflight checks run, and their problems are reported
+    together. M(holdfast.platform.redis_member) then writes the remaining files, such as the current users, into
+    RV(place).
+  - V(swapped) stops the member, moves the previous data aside, and moves the staged data into place.
+  - V(counted) fails if the started server has not loaded O(count) keys.
 attributes:
   check_mode:
     support: full
-    description: Says that it would.
+    description: Reports a change without making it.
   diff_mode:
     support: none
-    description: Data have no diff.
+    description: Data is not shown as a diff.
 options:
   state:
-    description: The step.
+    description: The step to run.
     type: str
     choices: [planned, prepared, swapped, counted]
     required: true
   settings:
-    description: File with the settings of the backup.
+    description: Path of the backup settings file.
     type: path
     required: true
   copy:
-    description: The copy, as M(holdfast.platform.restic) has chosen it.
+    description: The backup, as selected by M(holdfast.platform.restic).
     type: dict
     required: true
   data_dir:
@@ -50,60 +51,61 @@ options:
     type: str
     required: true
   primary:
-    description: Address of the one that leads afterwards; this member's own where shards have one each.
+    description: Address of the primary after the restore. With Redis Cluster, this member's own address.
     type: str
     required: true
   file:
-    description: The file of the copy that this member begins with. Empty for one that follows.
+    description: The file in the backup that this member loads. Empty for a replica.
     type: str
     default: ''
   size:
-    description: Bytes of the data that this member will have, as V(planned) has said.
+    description: Size of this member's restored data in bytes, as returned by V(planned).
     type: int
     default: 0
   count:
-    description: Keys that the server has to have read, as V(prepared) has said.
+    description: Number of keys that the server must have loaded, as returned by V(prepared).
     type: int
     default: 0
   ca:
-    description: File with the authorities that sign the members' certificates.
+    description: File with the CAs that sign the members' certificates.
     type: path
     default: /etc/holdfast/pki/redis/ca.crt
   user:
-    description: User who asks the server.
+    description: User to authenticate as.
     type: str
     default: holdfast
   passwords:
-    description: Passwords of which one is the user's.
+    description: Candidate passwords of the user.
     type: list
     elements: str
     default: []
   nodes:
-    description: What a member of shards begins with to know the others, as V(planned) has said.
+    description: Initial C(nodes.conf) of a Redis Cluster node, as returned by V(planned).
     type: str
     default: ''
   members:
-    description: Addresses of all members by name; V(planned) needs it.
+    description: Address of each member, by name. Required for V(planned).
     type: dict
     default: {}
   zones:
-    description: Their zones by name; V(planned) needs it for shards. Without it one primary is brought back.
+    description:
+      - Zone of each member, by name. V(planned) requires it for Redis Cluster. Without it, one primary is restored.
     type: dict
     default: {}
   replicas:
-    description: Replicas that each primary has.
+    description: Number of replicas for each primary.
     type: int
     default: 1
   bus:
-    description: Port on which members of shards talk.
+    description: Cluster bus port.
     type: int
     default: 16379
   token:
-    description: A word that tells this restore from others.
+    description: A unique identifier of this restore.
     type: str
     required: true
   owner:
-    description: System user of the data.
+    description: System user that owns the data.
     type: str
     default: redis
   units:
@@ -114,7 +116,7 @@ options:
 """
 
 EXAMPLES = r"""
-- name: Make the new data
+- name: Stage the restored data
   holdfast.platform.redis_restore:
     state: prepared
     settings: /etc/holdfast/backup/redis/settings.json
@@ -128,23 +130,23 @@ EXAMPLES = r"""
 
 RETURN = r"""
 figures:
-  description: What the copy's manifest says of it.
+  description: The summary from the backup's manifest.
   type: dict
   returned: state is planned, or prepared with O(file)
 count:
-  description: Keys in the file, expired ones too.
+  description: Number of keys in the file, including expired ones.
   type: int
   returned: state is prepared
 place:
-  description: Where the new data wait.
+  description: The staging directory.
   type: str
   returned: state is prepared
 plan:
-  description: For each member the C(file) of the copy that it begins with, its C(size), and its C(nodes).
+  description: For each member, the backup C(file) that it loads, its C(size), and its C(nodes) configuration.
   type: dict
   returned: state is planned
 leaders:
-  description: The members that lead afterwards.
+  description: The primaries after the restore.
   type: list
   elements: str
   returned: state is planned
@@ -163,96 +165,100 @@ from ansible_collections.holdfast.platform.plugins.module_utils._redis import da
 from ansible_collections.holdfast.platform.plugins.module_utils._redis import restore as rules
 from ansible_collections.holdfast.platform.plugins.module_utils._redis.cluster import Access
 
-#: Bytes that a member needs beside its data.
+#: Free space that a member needs in addition to its data, in bytes.
 SPARE = 64 * 1024 * 1024
 
 
-def chosen(given: dict[str, Any]) -> tuple[restic.Settings, restic.Copy]:
-    """The copy that was chosen, and where it is."""
-    return restic.load(given["settings"]), restic.Copy.of(given["copy"])
+def chosen(params: dict[str, Any]) -> tuple[restic.Settings, restic.Copy]:
+    """Load the backup settings and the selected backup."""
+    return restic.load(params["settings"]), restic.Copy.of(params["copy"])
 
 
-def planned(given: dict[str, Any]) -> dict[str, Any]:
-    """What each member begins as. Raises Failed and BackupError."""
-    manifest = restic.described(*chosen(given))
-    figures = manifest["figures"]
+def planned(params: dict[str, Any]) -> dict[str, Any]:
+    """Plan the role of each member. Raises Failed and BackupError."""
+    manifest = restic.described(*chosen(params))
+    summary = manifest["figures"]
     sizes = {name: file["bytes"] for name, file in manifest["files"].items()}
-    if given["zones"]:
-        members = {name: given["zones"][name] for name in given["members"]}
-        places = rules.layout(figures, members, given["replicas"], given["token"])
-        aware = rules.knows_shards(run(["redis-server", "--version"]).out)
+    if params["zones"]:
+        members = {name: params["zones"][name] for name in params["members"]}
+        roles = rules.layout(summary, members, params["replicas"], params["token"])
+        with_shard_ids = rules.knows_shards(run(["redis-server", "--version"]).out)
         plan = {
             name: {
-                "file": place.file,
-                "size": sizes[place.file or places[place.primary].file],
-                "nodes": rules.nodes_file(places, name, given["members"], given["bus"], with_shards=aware),
+                "file": role.file,
+                "size": sizes[role.file or roles[role.primary].file],
+                "nodes": rules.nodes_file(roles, name, params["members"], params["bus"], with_shards=with_shard_ids),
             }
-            for name, place in places.items()
+            for name, role in roles.items()
         }
     else:
-        if "shards" in figures:
-            raise Failed("this copy is of shards, and redis_topology is sentinel; choose a copy of one primary")
+        if "shards" in summary:
+            raise Failed(
+                "this backup is from a Redis Cluster, but redis_topology is sentinel; choose a Sentinel backup"
+            )
         plan = {
             name: {
-                "file": snapshot.SNAPSHOT if address == given["primary"] else "",
+                "file": snapshot.SNAPSHOT if address == params["primary"] else "",
                 "size": sizes[snapshot.SNAPSHOT],
                 "nodes": "",
             }
-            for name, address in given["members"].items()
+            for name, address in params["members"].items()
         }
-    return {"figures": figures, "plan": plan, "leaders": sorted(name for name in plan if plan[name]["file"])}
+    return {"figures": summary, "plan": plan, "leaders": sorted(name for name in plan if plan[name]["file"])}
 
 
-def prepared(given: dict[str, Any], plan: rules.Plan) -> dict[str, Any]:
-    """Make the new data, after all that could fail later was tried. Raises Failed and BackupError."""
-    settings, copy = chosen(given)
-    place = settings.home / "restore" / f"{copy.id}-{Path(given['file']).stem}"
-    found: dict[str, Any] = {"count": 0, "place": str(plan.prepared)}
+def prepared(params: dict[str, Any], plan: rules.Plan) -> dict[str, Any]:
+    """Run the preflight checks, then stage the restored data. Raises Failed and BackupError."""
+    settings, backup = chosen(params)
+    download_dir = settings.home / "restore" / f"{backup.id}-{Path(params['file']).stem}"
+    result: dict[str, Any] = {"count": 0, "place": str(plan.prepared)}
 
-    def readable() -> list[str]:
-        if not given["file"]:
+    def check_backup() -> list[str]:
+        if not params["file"]:
             return []
-        if not (place / restic.MANIFEST).exists() and (full := room(settings.home, given["size"] + SPARE)):
-            return full  # a full disk would stop the running member
+        if not (download_dir / restic.MANIFEST).exists() and (no_space := room(settings.home, params["size"] + SPARE)):
+            return no_space  # a full disk would stop the running member
         try:
-            found["figures"] = restic.fetch(settings, copy, place, given["file"])["figures"]
+            result["figures"] = restic.fetch(settings, backup, download_dir, params["file"])["figures"]
         except restic.BackupError as error:
             return [str(error)]
-        found["count"] = snapshot.keys(run(["redis-check-rdb", str(place / given["file"])]).out)
+        result["count"] = snapshot.keys(run(["redis-check-rdb", str(download_dir / params["file"])]).out)
         return []
 
     insist(
         "restore of redis",
         lambda: rules.immovable(plan),
-        readable,
-        lambda: room(plan.data.parent, 2 * given["size"] + SPARE),
+        check_backup,
+        lambda: room(plan.data.parent, 2 * params["size"] + SPARE),
     )
-    file = place / given["file"] if given["file"] else None
-    rules.prepare(plan, file, given["owner"], data.settings(), given["nodes"])
-    return found
+    file = download_dir / params["file"] if params["file"] else None
+    rules.prepare(plan, file, params["owner"], data.settings(), params["nodes"])
+    return result
 
 
-def act(given: dict[str, Any]) -> dict[str, Any]:
-    """One step that changes the member. Raises Failed and BackupError."""
-    plan = rules.Plan(Path(given["data_dir"]), given["token"])
-    if given["state"] == "prepared":
-        return prepared(given, plan)
+def act(params: dict[str, Any]) -> dict[str, Any]:
+    """Run a step that changes the member. Raises Failed and BackupError."""
+    plan = rules.Plan(Path(params["data_dir"]), params["token"])
+    if params["state"] == "prepared":
+        return prepared(params, plan)
     if plan.prepared.exists() and not (plan.prepared / member.SERVER).exists():
-        raise Failed(f"{plan.prepared} is not complete: redis_member has written nothing there; nothing was changed")
-    hold("redis", given["units"])
-    for unit in given["units"]:
+        raise Failed(f"{plan.prepared} is incomplete: redis_member has not written its files; nothing was changed")
+    hold("redis", params["units"])
+    for unit in params["units"]:
         run(["systemctl", "stop", "--", unit])
     rules.swap(plan)
     return {}
 
 
-def counted(given: dict[str, Any]) -> dict[str, Any]:
-    """Make sure that the server has read the whole copy. Raises Failed."""
-    with Access(given["ca"], given["user"], given["passwords"]).client(given["address"]) as client:
-        lacks = rules.lacking(client.call("INFO", "persistence"), given["count"])
-    if lacks:
-        old = f"{given['data_dir']}.before-{given['token']}"
-        raise Failed(f"{given['address']} is not what it should be: {lacks}. The data of before are in {old}")
+def counted(params: dict[str, Any]) -> dict[str, Any]:
+    """Verify that the server loaded every key of the backup. Raises Failed."""
+    with Access(params["ca"], params["user"], params["passwords"]).client(params["address"]) as client:
+        mismatch = rules.lacking(client.call("INFO", "persistence"), params["count"])
+    if mismatch:
+        previous_dir = f"{params['data_dir']}.before-{params['token']}"
+        raise Failed(
+            f"{params['address']} was not restored correctly: {mismatch}. The previous data is in {previous_dir}"
+        )
     return {}
 
 
@@ -286,14 +292,14 @@ def main() -> None:
         },
         supports_check_mode=True,
     )
-    given = module.params
+    params = module.params
     try:
-        if given["state"] in ("planned", "counted"):
-            module.exit_json(changed=False, **(planned if given["state"] == "planned" else counted)(given))
+        if params["state"] in ("planned", "counted"):
+            module.exit_json(changed=False, **(planned if params["state"] == "planned" else counted)(params))
         if module.check_mode:
             module.exit_json(changed=True)
         with restoring("redis"):
-            module.exit_json(changed=True, **act(given))
+            module.exit_json(changed=True, **act(params))
     except (Failed, restic.BackupError) as error:
         module.fail_json(msg=f"redis: {error}")
 

@@ -7,49 +7,49 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: redis_shards
-short_description: Form the shards of a Redis Cluster, and keep them whole
+short_description: Bootstrap and reconcile the shards of a Redis Cluster
 version_added: 0.1.0
 author:
   - Holdfast founders (@holdfast)
 description:
-  - One call for all members, on any of them. It asks every one what it knows, and does what is missing until nothing
-    is. Members meet, a new cluster divides its slots, empty members follow the primary that needs a replica most, in
-    another zone. Run again after it was cut off, it goes on where it was.
-  - Slots are given out only while no member has data. Those of a primary that is lost with all its replicas are never
-    given to another one.
-  - When one zone has so many primaries that its loss would end the cluster, a replica elsewhere takes over, without a
-    loss of writes.
+  - Run it once, on any member. It queries all members and applies steps until the cluster has converged. Members join
+    the cluster, a new cluster assigns its slots, and each empty member replicates the primary in another zone that most
+    needs a replica. An interrupted run resumes when rerun.
+  - Slots are assigned only while no member has data. The slots of a primary that is lost with all its replicas are
+    never reassigned.
+  - If one zone has so many primaries that losing it would stop the cluster, a replica in another zone is promoted
+    without losing writes.
 extends_documentation_fragment:
   - holdfast.platform.redis
 attributes:
   check_mode:
     support: full
-    description: Says what comes first.
+    description: Reports only the first steps.
   diff_mode:
     support: none
-    description: The steps say what changes.
+    description: The returned steps describe the changes.
 options:
   state:
-    description: V(formed), or V(forgotten) to let all others forget the member O(name), which is stopped.
+    description: V(formed) reconciles the cluster. V(forgotten) makes all other nodes forget the stopped member O(name).
     type: str
     choices: [formed, forgotten]
     default: formed
   name:
-    description: The member that is forgotten. O(members) may have it, or not any more.
+    description: The member to remove. It does not have to be in O(members).
     type: str
     default: ''
   address:
-    description: Its address, C(host:port), when O(members) does not have it.
+    description: Address of that member, as C(host:port), if it is not in O(members).
     type: str
     default: ''
   timeout:
-    description: Seconds that it may take.
+    description: Timeout in seconds.
     type: int
     default: 120
 """
 
 EXAMPLES = r"""
-- name: Form the shards
+- name: Reconcile the shards
   holdfast.platform.redis_shards:
     members: "{{ addresses }}"
     zones: {data-a1: a, data-b1: b, data-c1: c, data-a2: a, data-b2: b, data-c2: c}
@@ -57,16 +57,16 @@ EXAMPLES = r"""
 
 RETURN = r"""
 steps:
-  description: What was done, in words.
+  description: Descriptions of the applied steps.
   type: list
   elements: str
   returned: always
 primaries:
-  description: The members that lead, and the slots of each.
+  description: The primaries, each with its slots.
   type: dict
   returned: always
 members:
-  description: The members that answer, without one that is forgotten.
+  description: The reachable members, excluding a removed one.
   type: list
   elements: str
   returned: always
@@ -84,46 +84,46 @@ from ansible_collections.holdfast.platform.plugins.module_utils._redis import sh
 PAUSE = 0.5
 
 
-def form(given: dict[str, Any], done: list[str], *, check: bool) -> None:
-    """Do one kind of step after the other; done grows by what was done. Raises Failed."""
-    access = cluster.access(given)
-    end = time.monotonic() + given["timeout"]
+def form(params: dict[str, Any], done: list[str], *, check: bool) -> None:
+    """Apply one kind of step at a time until the cluster converges, appending each to `done`. Raises Failed."""
+    access = cluster.access(params)
+    deadline = time.monotonic() + params["timeout"]
     while True:
-        reading = rules.look(given)
+        reading = rules.look(params)
         reason = ""
         try:
-            found = rules.steps(reading, given["replicas"])
+            planned = rules.steps(reading, params["replicas"])
             if not check:
-                rules.carry_out(reading, found, access)
-            done += [step.text for step in found if step.text not in done]
+                rules.carry_out(reading, planned, access)
+            done += [step.text for step in planned if step.text not in done]
         except Failed as error:
             if check:
-                done.append(f"what is missing, once the members run ({error})")
-            found, reason = [], str(error)  # what is missing now may come by itself
+                done.append(f"the remaining steps, once the members are running ({error})")
+            planned, reason = [], str(error)  # the problem may resolve itself
         waiting = [reason] if reason else rules.unsettled(reading)
-        if check or (not found and not waiting):
+        if check or (not planned and not waiting):
             return
-        if time.monotonic() > end:
-            raise Failed(f"the shards are not whole after {given['timeout']} s: {'; '.join(waiting)}")
+        if time.monotonic() > deadline:
+            raise Failed(f"the shards are not healthy after {params['timeout']} s: {'; '.join(waiting)}")
         time.sleep(PAUSE)
 
 
-def forget(given: dict[str, Any], done: list[str], *, check: bool) -> None:
-    """Let the others forget a member, as soon as its slots are with others. Raises Failed."""
-    access = cluster.access(given)
-    end = time.monotonic() + given["timeout"]
+def forget(params: dict[str, Any], done: list[str], *, check: bool) -> None:
+    """Make the other nodes forget a member as soon as its slots have failed over. Raises Failed."""
+    access = cluster.access(params)
+    deadline = time.monotonic() + params["timeout"]
     while True:
-        reading = rules.look(given)
+        reading = rules.look(params)
         try:
-            found = rules.forgets(reading, given["name"], given["address"])
+            planned = rules.forgets(reading, params["name"], params["address"])
         except Failed:
-            if check or time.monotonic() > end:
+            if check or time.monotonic() > deadline:
                 raise
             time.sleep(1)
             continue
         if not check:
-            rules.carry_out(reading, found, access)
-        done += [step.text for step in found]
+            rules.carry_out(reading, planned, access)
+        done += [step.text for step in planned]
         return
 
 
@@ -138,17 +138,17 @@ def main() -> None:
         },
         supports_check_mode=True,
     )
-    given, steps = module.params, list[str]()
+    params, steps = module.params, list[str]()
     try:
-        (form if given["state"] == "formed" else forget)(given, steps, check=module.check_mode)
-        reading = rules.look(given)
+        (form if params["state"] == "formed" else forget)(params, steps, check=module.check_mode)
+        reading = rules.look(params)
     except Failed as error:
         module.fail_json(msg=f"redis: {error}", steps=steps)
     module.exit_json(
         changed=bool(steps),
         steps=steps,
         primaries={node.name: rules.told(node.slots) for node in reading.leading},
-        members=[node.name for node in reading.living if given["state"] == "formed" or node.name != given["name"]],
+        members=[node.name for node in reading.living if params["state"] == "formed" or node.name != params["name"]],
     )
 
 

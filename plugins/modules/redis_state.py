@@ -12,9 +12,9 @@ version_added: 0.1.0
 author:
   - Holdfast founders (@holdfast)
 description:
-  - One call, at the server and the Sentinel of this host. Users get what is declared, those that nobody declares go,
-    and the server writes them down itself. No client is disconnected, but those of users that go.
-  - Settings that need no restart are set. The Sentinel is told how to watch, and its own file is never written.
+  - Configures this host's server and Sentinel in one call. Applies the declared users and deletes undeclared ones, and
+    the server saves its own ACL file. Only the clients of deleted users are disconnected.
+  - Applies the settings that need no restart. Configures the Sentinel through commands, and never writes its file.
   - Waits until the member is in service.
 extends_documentation_fragment:
   - holdfast.platform.redis
@@ -23,18 +23,18 @@ attributes:
   check_mode:
     support: full
     description:
-      - Says what would be done. To learn how the server spells a user's rights, it is given a user C(holdfast-scratch),
-        off and without a password, for a moment.
+      - Reports the changes that would be made. To compare permissions in the server's own notation, it briefly creates
+        the user C(holdfast-scratch), which is disabled and has no password.
   diff_mode:
     support: none
-    description: The steps say what changes; passwords have no diff.
+    description: The returned steps describe the changes. Passwords are never shown.
 options:
   settings:
-    description: Settings of redis.conf that a running server can change, by name.
+    description: Runtime-configurable redis.conf directives, by name.
     type: dict
     required: true
   timeout:
-    description: Seconds until the member has to be in service.
+    description: Seconds to wait until the member is in service.
     type: int
     default: 60
 """
@@ -48,12 +48,12 @@ EXAMPLES = r"""
 
 RETURN = r"""
 steps:
-  description: What was done, in words.
+  description: Descriptions of the changes.
   type: list
   elements: str
   returned: always
 primary:
-  description: The member that leads; empty when none does, and where shards have one each.
+  description: The primary. Empty if there is none, and with Redis Cluster.
   type: str
   returned: always
 """
@@ -70,49 +70,49 @@ from ansible_collections.holdfast.platform.plugins.module_utils._redis import cl
 from ansible_collections.holdfast.platform.plugins.module_utils._redis import state as rules
 from ansible_collections.holdfast.platform.plugins.module_utils._redis.client import Client, Refused, Unreachable
 
-#: How a plan is made of what a program says, and how it is carried out.
+#: A function that plans changes from the live state, and a function that applies the plan.
 Part = tuple[Callable[[Client], users.Plan], Callable[[Client, users.Plan], None]]
 
 
 def reconcile(given: dict[str, Any], *, check: bool) -> list[str]:
-    """Do what is missing; what it was. Raises Failed."""
-    sentinels = given["topology"] == "sentinel"
-    reading = cluster.look(given) if sentinels else cluster.Reading({}, {})
+    """Apply the pending changes and return their descriptions. Raises Failed."""
+    uses_sentinel = given["topology"] == "sentinel"
+    reading = cluster.look(given) if uses_sentinel else cluster.Reading({}, {})
     access = cluster.access(given, 10)
-    own = Path(given["directories"]["sentinel"]) / member.SENTINEL
-    parts: dict[str, list[Part]] = {
+    sentinel_file = Path(given["directories"]["sentinel"]) / member.SENTINEL
+    reconcilers: dict[str, list[Part]] = {
         "server": [
             (lambda c: users.look(c, users.of(given["users"])), users.carry_out),
             (lambda c: rules.look_settings(c, given["settings"]), rules.carry_out),
         ],
     }
-    if sentinels:
-        parts["sentinel"] = [
+    if uses_sentinel:
+        reconcilers["sentinel"] = [
             (lambda c: users.look(c, users.of(given["users"], sentinel=True)), users.carry_out),
-            (lambda c: rules.look_watching(c, member.watch(given), own, reading), rules.carry_out),
+            (lambda c: rules.look_watching(c, member.watch(given), sentinel_file, reading), rules.carry_out),
         ]
     steps: list[str] = []
-    for program, work in parts.items():
+    for component, pairs in reconcilers.items():
         try:
-            with access.client(given["here"][program]) as client:
-                for look, carry_out in work:
-                    plan = look(client)
+            with access.client(given["here"][component]) as client:
+                for diff, apply in pairs:
+                    plan = diff(client)
                     if not check:
-                        carry_out(client, plan)
-                    steps += [f"{program}: {word}" for word in plan.words]
+                        apply(client, plan)
+                    steps += [f"{component}: {description}" for description in plan.words]
         except (Unreachable, Refused) as error:
             if not check:
                 raise
-            steps.append(f"{program}: all there is to set, once it runs ({error})")
+            steps.append(f"{component}: all settings, once it is running ({error})")
     return steps
 
 
-def unsettled(given: dict[str, Any]) -> str:
-    """Why the member is not in service yet; empty when all is well."""
-    if given["topology"] == "sentinel":
-        return rules.unsettled(cluster.look(given), given["name"])
-    reading = shards.look(given)
-    return shards.unfit(reading, reading.nodes[given["name"]])
+def unsettled(params: dict[str, Any]) -> str:
+    """Return why the member is not in service yet, or an empty string."""
+    if params["topology"] == "sentinel":
+        return rules.unsettled(cluster.look(params), params["name"])
+    reading = shards.look(params)
+    return shards.unfit(reading, reading.nodes[params["name"]])
 
 
 def main() -> None:
@@ -124,16 +124,16 @@ def main() -> None:
         },
         supports_check_mode=True,
     )
-    given = module.params
+    params = module.params
     try:
-        steps = reconcile(given, check=module.check_mode)
+        steps = reconcile(params, check=module.check_mode)
         if not module.check_mode:
-            reason = until(lambda: unsettled(given), given["timeout"])
+            reason = until(lambda: unsettled(params), params["timeout"])
             if reason:
-                module.fail_json(msg=f"redis: not in service after {given['timeout']} s: {reason}", steps=steps)
+                module.fail_json(msg=f"redis: not in service after {params['timeout']} s: {reason}", steps=steps)
         leader = ""
-        if given["topology"] == "sentinel":
-            reading = cluster.look(given)
+        if params["topology"] == "sentinel":
+            reading = cluster.look(params)
             leader = reading.named(cluster.primary(reading))
     except Failed as error:
         module.fail_json(msg=str(error))

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Data in both of their forms: copied while the server saves, restored, and read after the form has changed."""
+"""AOF and RDB persistence: backups during a save, restores, and switching between the formats."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ SNAPSHOTS = ("-e", json.dumps({"redis_settings": {"appendonly": "no"}}))
 
 
 def saving(redis: Redis, host: str) -> None:
-    """Let a server begin a snapshot that takes some seconds."""
+    """Start a background save that takes several seconds."""
     delay = 5_000_000 // int(redis.cli("dbsize", host))
     redis.cli(f"config set rdb-key-save-delay {delay}", host)
     redis.cli("bgsave", host)
@@ -32,26 +32,26 @@ def test_a_copy_waits_for_a_snapshot_and_does_not_mind_one_that_was_killed(redis
     saving(redis, leader)
     if killed:
         redis.lab.run(leader, "kill -KILL $(ps -o pid= --ppid $(systemctl show -P MainPID redis-server))")
-        eventually(lambda: redis.info(leader, "persistence")["rdb_last_bgsave_status"] == "err", 20, "it has failed")
-    figures = json.loads(redis.lab.run(leader, COPY))
-    assert figures["keys"] >= 1
+        eventually(lambda: redis.info(leader, "persistence")["rdb_last_bgsave_status"] == "err", 20, "the save fails")
+    summary = json.loads(redis.lab.run(leader, COPY))
+    assert summary["keys"] >= 1
     assert redis.info(leader, "persistence")["rdb_last_bgsave_status"] == "ok"
 
 
 def test_a_restore_that_would_fail_stops_nobody(redis: Redis) -> None:
     good(redis.play("backup"))
-    began = {host: redis.started(host) for host in MEMBERS}
-    place, mounted = "/var/lib/redis/holdfast", redis.replicas()
+    start_times = {host: redis.started(host) for host in MEMBERS}
+    data_dir, mounted = "/var/lib/redis/holdfast", redis.replicas()
     for host in mounted:
-        redis.lab.run(host, f"mount -t tmpfs none {place}")
+        redis.lab.run(host, f"mount -t tmpfs none {data_dir}")
     try:
-        done = redis.play("restore")
+        result = redis.play("restore")
     finally:
         for host in mounted:
-            redis.lab.run(host, f"umount {place}")
-    assert done.returncode == 2
-    assert done.stdout.count(f"nothing was changed, because {place} is a mount point") >= 2
-    assert {host: redis.started(host) for host in MEMBERS} == began
+            redis.lab.run(host, f"umount {data_dir}")
+    assert result.returncode == 2
+    assert result.stdout.count(f"nothing was changed, because {data_dir} is a mount point") >= 2
+    assert {host: redis.started(host) for host in MEMBERS} == start_times
 
 
 @pytest.mark.full
@@ -61,17 +61,17 @@ def test_data_outlive_every_change_of_their_form(redis: Redis) -> None:
     good(redis.play("backup", *SNAPSHOTS))
     redis.cli("set test:form after", redis.primary())
     good(redis.play("restore", *SNAPSHOTS))
-    eventually(redis.settled, 120, "all follow one primary", pause=0.5)
+    eventually(redis.settled, 120, "all replicas follow one primary", pause=0.5)
     assert redis.cli("get test:form", redis.primary()) == "before"
     unchanged(redis.play("site", *SNAPSHOTS))
 
-    # All hosts die after the new setting was written, and before a server heard of it.
+    # All servers crash after the new setting is written, but before they apply it.
     for host in MEMBERS:
         redis.cli("save", host)
         redis.lab.run(host, "sed -i 's/^appendonly no/appendonly yes/' /etc/redis/holdfast-running.conf")
     for host in MEMBERS:
         redis.lab.run(host, "systemctl kill -s KILL redis-server")
-    eventually(redis.settled, 120, "all follow one primary", pause=0.5)
+    eventually(redis.settled, 120, "all replicas follow one primary", pause=0.5)
     assert redis.cli("get test:form", redis.primary()) == "before"
     good(redis.play("site"))
     unchanged(redis.play("site"))

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""All members are lost: no new cluster takes the place of the old one, which comes back from its copy."""
+"""Loss of all members: a deploy refuses to bootstrap a new cluster, and a restore recovers the previous one."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ def test_empty_hosts_get_the_lost_cluster_back(redis: Redis) -> None:
     assert "copies of an older redis" in refused.stdout, refused.stdout[-3000:]
     assert "holdfast restore redis" in refused.stdout
     good(redis.play("restore"))
-    # Not `dbsize`: it counts what `make verify` wrote for a minute.
+    # Not `dbsize`, which also counts the key that `make verify` writes with a one-minute TTL.
     assert redis.cli("eval \"return #redis.call('keys', 'test:lost:*')\" 0", redis.primary()) == "1000"
     unchanged(redis.play("site"))
     good(redis.play("verify"))

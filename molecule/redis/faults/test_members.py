@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Members leave, come back empty and get newer packages, and runs are killed in the middle."""
+"""Member removal, replacement and upgrades, including interrupted runs."""
 
 from __future__ import annotations
 
@@ -27,8 +27,8 @@ def _no_leftovers(redis: Redis) -> Iterator[None]:
 
 
 def whole(redis: Redis) -> None:
-    """One leads, the others follow, and every Sentinel knows all of that and nobody else."""
-    eventually(redis.settled, 180, "all follow one primary", pause=1)
+    """Assert that there is one primary with all its replicas, and that every Sentinel lists exactly these members."""
+    eventually(redis.settled, 180, "all replicas follow one primary", pause=1)
     good(redis.play("verify"))
 
 
@@ -39,16 +39,16 @@ def test_a_killed_upgrade_goes_on_and_the_primary_is_the_last(redis: Redis) -> N
     redis.lab.killed(
         ROOT / "playbooks/upgrade.yml", "--tags", "redis",
         when=lambda _: any(
-            has["redis-server"].endswith("+lab1")
-            for has in newer_packages.versions(redis.lab, MEMBERS, PACKAGES).values()
+            versions["redis-server"].endswith("+lab1")
+            for versions in newer_packages.versions(redis.lab, MEMBERS, PACKAGES).values()
         ),
     )  # fmt: skip
-    assert redis.primary() == leader, "the primary is not upgraded before the others"
+    assert redis.primary() == leader, "the primary must not be upgraded before the replicas"
     good(redis.play("upgrade"))
-    found = newer_packages.versions(redis.lab, MEMBERS, PACKAGES)
-    assert all(version.endswith("+lab1") for has in found.values() for version in has.values()), found
-    began = {host: int(redis.started(host)) for host in MEMBERS}
-    assert max(began, key=lambda host: began[host]) == leader, began
+    installed = newer_packages.versions(redis.lab, MEMBERS, PACKAGES)
+    assert all(version.endswith("+lab1") for versions in installed.values() for version in versions.values()), installed
+    start_times = {host: int(redis.started(host)) for host in MEMBERS}
+    assert max(start_times, key=lambda host: start_times[host]) == leader, start_times
     assert redis.primary() != leader
     assert redis.cli("get test:upgrade", redis.primary()) == "kept"
     assert "nothing is newer: no member was touched" in good(redis.play("upgrade"))
@@ -73,9 +73,9 @@ def test_the_primary_leaves_and_an_empty_host_takes_its_place(redis: Redis) -> N
 def test_a_killed_forming_ends_in_one_cluster(redis: Redis, when: str) -> None:
     for host in MEMBERS:
         redis.lab.run(host, EMPTY)
-    anew = given_up(redis.play("site"))
-    redis.lab.killed(ROOT / "playbooks/site.yml", "--tags", "redis", *anew, when=when, after=1)
-    good(redis.play("site", *anew))
+    confirmation = given_up(redis.play("site"))
+    redis.lab.killed(ROOT / "playbooks/site.yml", "--tags", "redis", *confirmation, when=when, after=1)
+    good(redis.play("site", *confirmation))
     whole(redis)
 
 

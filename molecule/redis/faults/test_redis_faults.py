@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What a cluster lives through: its primary dies, settings change, a configuration is bad."""
+"""Fault tests for primary failure, configuration changes and invalid configuration."""
 
 from __future__ import annotations
 
@@ -17,18 +17,18 @@ from tests.waiting import eventually
 
 @pytest.mark.contract
 def test_a_killed_primary_is_replaced_and_a_run_keeps_the_new_one(redis: Redis) -> None:
-    """What was written before is there; the next run changes nothing, so the failover stays."""
+    """Earlier writes survive. The next run changes nothing, so it does not undo the failover."""
     before = redis.primary()
-    eventually(redis.settled, 120, "all follow one primary", pause=0.5)
+    eventually(redis.settled, 120, "all replicas follow one primary", pause=0.5)
     redis.cli("set test:failover kept", before)
     redis.cli("wait 2 5000", before)
     redis.lab.run(before, "systemctl mask --runtime -q redis-server; systemctl kill -s KILL redis-server")
     other = next(name for name in MEMBERS if name != before)
-    eventually(lambda: redis.primary(other) != before, 120, "another one leads", pause=0.5)
+    eventually(lambda: redis.primary(other) != before, 120, "a replica is promoted", pause=0.5)
     after = redis.primary(other)
     assert redis.cli("get test:failover", after) == "kept"
     redis.lab.run(before, "systemctl unmask --runtime -q redis-server; systemctl start redis-server")
-    eventually(redis.settled, 120, "the former primary follows", pause=0.5)
+    eventually(redis.settled, 120, "the old primary rejoins as a replica", pause=0.5)
     unchanged(redis.play("site"))
     assert redis.primary() == after
     good(redis.play("verify"))
@@ -36,21 +36,21 @@ def test_a_killed_primary_is_replaced_and_a_run_keeps_the_new_one(redis: Redis) 
 
 @pytest.mark.full
 def test_settings_change_without_a_restart_or_with_one_the_primary_last(redis: Redis) -> None:
-    """A write that was acknowledged before the primary handed over is there."""
-    began = {host: redis.started(host) for host in MEMBERS}
+    """A write that was acknowledged before the switchover survives."""
+    start_times = {host: redis.started(host) for host in MEMBERS}
     leader = redis.primary()
     small = {"redis_maxmemory": "128mb", "redis_down_after": 6000}
     good(redis.play("site", "-e", json.dumps(small)))
     assert {redis.cli("config get maxmemory", host).split()[1] for host in MEMBERS} == {str(128 << 20)}
     assert all("6000" in redis.sentinel("master lab", host).split() for host in MEMBERS)
-    assert {host: redis.started(host) for host in MEMBERS} == began
+    assert {host: redis.started(host) for host in MEMBERS} == start_times
     assert redis.primary() == leader
 
     redis.cli("set test:restart kept", leader)
-    done = good(redis.play("site", "-e", json.dumps({"redis_settings": {"databases": 8}})))
-    assert {redis.cli("config get databases", host).split()[1] for host in MEMBERS} == {"8"}, done[-3000:]
+    result = good(redis.play("site", "-e", json.dumps({"redis_settings": {"databases": 8}})))
+    assert {redis.cli("config get databases", host).split()[1] for host in MEMBERS} == {"8"}, result[-3000:]
     assert {redis.cli("config get maxmemory", host).split()[1] for host in MEMBERS} == {str(512 << 20)}
-    assert all(redis.started(host) != began[host] for host in MEMBERS)
+    assert all(redis.started(host) != start_times[host] for host in MEMBERS)
     assert redis.primary() != leader
     assert redis.cli("get test:restart", redis.primary()) == "kept"
     good(redis.play("site"))
@@ -60,44 +60,44 @@ def test_settings_change_without_a_restart_or_with_one_the_primary_last(redis: R
 @pytest.mark.contract
 @pytest.mark.long
 def test_a_bad_configuration_is_refused_before_anything_changed(redis: Redis) -> None:
-    began = {host: redis.started(host) for host in MEMBERS}
-    for wrong in ({"databases": "many"}, {"maxmemori": "1gb"}):
-        done = redis.play("site", "-e", json.dumps({"redis_settings": wrong}))
-        assert done.returncode == 2
-        assert f"{next(iter(wrong))}:" in done.stdout, done.stdout[-3000:]
-    assert {host: redis.started(host) for host in MEMBERS} == began
+    start_times = {host: redis.started(host) for host in MEMBERS}
+    for invalid in ({"databases": "many"}, {"maxmemori": "1gb"}):
+        result = redis.play("site", "-e", json.dumps({"redis_settings": invalid}))
+        assert result.returncode == 2
+        assert f"{next(iter(invalid))}:" in result.stdout, result.stdout[-3000:]
+    assert {host: redis.started(host) for host in MEMBERS} == start_times
     unchanged(redis.play("site", "--check"))
 
 
 @pytest.mark.contract
 @pytest.mark.long
 def test_the_guard_spares_nobody_while_a_replica_is_down(redis: Redis) -> None:
-    """And the member that is down comes back by the same run."""
+    """A full run succeeds once the replica has recovered."""
     down, up = redis.replicas()
     redis.lab.run(down, "systemctl mask --runtime -q redis-server; systemctl kill -s KILL redis-server")
     try:
         changed = ("-e", json.dumps({"redis_settings": {"databases": 9}}), "--limit", up)
-        done = redis.play("site", *changed)
-        assert done.returncode == 2
-        assert f"{up} may not stop now: {down} is down" in done.stdout, done.stdout[-3000:]
+        result = redis.play("site", *changed)
+        assert result.returncode == 2
+        assert f"{up} may not stop now: {down} is down" in result.stdout, result.stdout[-3000:]
     finally:
         redis.lab.run(down, "systemctl unmask --runtime -q redis-server; systemctl start redis-server")
-    eventually(redis.settled, 120, "all follow one primary", pause=0.5)
+    eventually(redis.settled, 120, "all replicas follow one primary", pause=0.5)
     good(redis.play("site"))
 
 
-#: Keeps a server from reading its replication stream for a moment, and never so long that it counts as down.
+#: Briefly blocks a server from reading its replication stream, but never long enough to be marked as down.
 SLOW = "for _ = 1, 2e7 do end"
-#: Counts without end. What it prints last as a number was acknowledged.
+#: Increments a counter in a loop. The last number in its output is the last acknowledged write.
 COUNTING = f"(while sleep 0.02; do echo incr test:counted; done) | timeout 300 {CLI} >/tmp/counted 2>&1"
 
 
 @pytest.mark.full
 def test_the_lead_moves_without_losing_a_write_and_never_to_who_must_not_have_it(redis: Redis) -> None:
-    """The replica that takes over trails again and again, while applications write."""
-    leader, (never, slow) = redis.primary(), redis.replicas()
-    redis.cli("config set replica-priority 0", never)
-    eventually(lambda: "slave-priority\n0" in redis.sentinel("replicas lab", slow), 30, "the Sentinels know it")
+    """The replica to be promoted lags repeatedly while applications write."""
+    leader, (ineligible, slow) = redis.primary(), redis.replicas()
+    redis.cli("config set replica-priority 0", ineligible)
+    eventually(lambda: "slave-priority\n0" in redis.sentinel("replicas lab", slow), 30, "the Sentinels see priority 0")
     redis.cli("del test:counted", leader)
     busy = f'while sleep 0.2; do {CLI} eval "{SLOW}" 0; done'
     for host, command in ((slow, busy), (leader, COUNTING)):
@@ -107,7 +107,7 @@ def test_the_lead_moves_without_losing_a_write_and_never_to_who_must_not_have_it
     finally:
         for host in (slow, leader):
             redis.lab.run(host, "systemctl stop test-load")
-        redis.cli("config set replica-priority 100", never)
+        redis.cli("config set replica-priority 100", ineligible)
     assert redis.primary() == slow
     counted = [int(line) for line in redis.lab.run(leader, "cat /tmp/counted").split() if line.isdigit()]
     assert int(redis.cli("get test:counted", slow)) >= counted[-1] > 0

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Passwords are replaced while applications write: no operation fails, wherever the controller is killed."""
+"""Password rotation under load: no write fails, regardless of when the controller is killed."""
 
 from __future__ import annotations
 
@@ -25,32 +25,32 @@ EVERY = ",".join(SECRETS)
 
 @dataclass
 class Rotation(Rotations):
-    """Rotations of all passwords of Redis."""
+    """Rotations of all Redis passwords."""
 
     def known(self) -> dict[str, str]:
         return {secret: self.lab.secret(secret) for secret in SECRETS}
 
     def clients(self, name: str) -> AbstractContextManager[list[Entry]]:
-        """Two hosts write all the while, with what their files say; a busy machine may let them wait."""
+        """Write continuously from two hosts, using their credential files. A busy machine can delay the writes."""
         clients = {
             host: {"credentials": FILE, "lifetime": lifetime, "timeout": 30} for host, lifetime in WRITERS.items()
         }
         return unharmed(load("redis", self.lab), clients, name)
 
     def judge(self, before: dict[str, str], redis: Redis) -> None:
-        """Every value is another one, and nothing that a member keeps holds an old one."""
+        """Assert that every password changed, and that no member's files contain an old one."""
         after = self.known()
         assert not set(after.values()) & set(before.values())
         files = "cat /var/lib/redis/sentinel/sentinel.conf /etc/redis/*.conf /etc/redis/*.acl 2>/dev/null || true"
         for host in MEMBERS:
-            found = redis.lab.run(host, files)
-            assert "sentinel" in found
-            assert not any(old in found for old in before.values())
+            content = redis.lab.run(host, files)
+            assert "sentinel" in content
+            assert not any(old in content for old in before.values())
 
 
 @pytest.fixture(scope="module")
 def rotation(lab: RunningLab) -> Rotation:
-    """Rotations, with both hosts that write ready for it."""
+    """Return the rotation helper, with both writer hosts prepared."""
     rotation = Rotation(lab, {"secret": SECRETS[0], "path": FILE})
     rotation.prepare()
     return rotation
@@ -59,22 +59,22 @@ def rotation(lab: RunningLab) -> Rotation:
 def test_new_passwords_while_applications_write(
     rotation: Rotation, redis: Redis, capsys: pytest.CaptureFixture[str]
 ) -> None:
-    """The applications', and all that the members have among themselves."""
+    """Rotate the application's password and all internal passwords."""
     before = rotation.known()
     with rotation.clients("redis-rotation") as entries:
-        begun = time.monotonic()
+        start = time.monotonic()
         result = rotation.rotate(EVERY, "--diff")
-        seconds = time.monotonic() - begun
+        seconds = time.monotonic() - start
     assert result.returncode == 0, result.stdout[-3000:]
     rotation.judge(before, redis)
     assert not any(value in result.stdout + result.stderr for value in (*before.values(), *rotation.known().values()))
     with capsys.disabled():
-        print(f"\na rotation of {len(SECRETS)} passwords took {seconds:.1f} s, {len(entries)} writes, none failed")
+        print(f"\nrotating {len(SECRETS)} passwords took {seconds:.1f} s, {len(entries)} writes, none failed")
 
 
 @pytest.mark.full
 def test_killed_anywhere(rotation: Rotation, redis: Redis, capsys: pytest.CaptureFixture[str]) -> None:
-    """A run is killed at one point, the next one at the point after it, and so on to the end of the rotation."""
+    """Kill each successive run one step later, until the rotation completes."""
     before = rotation.known()
     with rotation.clients("redis-killed") as entries:
         kills = rotation.killed_along(EVERY, [(point, 0.4) for point in JOURNALED])
@@ -89,7 +89,7 @@ def test_aborted_after_each_phase_the_old_values_are_back(rotation: Rotation, re
     with rotation.clients("redis-aborted"):
         for phase in PHASES:
             rotation.killed(EVERY, f"Enter {phase}")
-            if phase == PHASES[-1]:  # the old values are about to be refused: there is no way back
+            if phase == PHASES[-1]:  # the old passwords are about to be revoked, so rollback is impossible
                 break
             result = rotation.rotate(EVERY, rotate_abort=True)
             assert result.returncode == 0, f"{phase}: {result.stdout[-3000:]}"

@@ -1,9 +1,9 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The other topology: six members form shards, lose a zone, take settings, let a primary go, and come back from a copy.
+"""Redis Cluster on six members: bootstrap, zone failure, configuration changes, removal of a primary, and restore.
 
-The hosts are those of the lab, with other services: the members that Sentinels watched are emptied first.
+The tests reuse the lab's hosts with different services, so the members of the Sentinel topology are wiped first.
 """
 
 from __future__ import annotations
@@ -32,16 +32,16 @@ from tests.waiting import eventually
 pytestmark = pytest.mark.full
 
 MEMBERS = ("app-c1", "backup-a1", "backup-b1", "data-a1", "data-c1", "spare-b1")
-#: Hosts that write, and for how long their connections live, in seconds.
+#: The writer hosts, with the minimum and maximum lifetime of their connections in seconds.
 WRITERS = {"app-c1": (0.5, 8.0), "data-c1": (5.0, 20.0)}
 FILE = "/etc/app/cache.json"
-#: Not the usual one; the bus stays where it is.
+#: A non-default server port. The bus port keeps its default.
 PORT = 10020
 
 
 @dataclass(frozen=True)
 class Shards:
-    """The members, and the inventory that makes shards of them."""
+    """The members, and the inventory that declares them as a Redis Cluster."""
 
     lab: RunningLab
     place: Path
@@ -65,7 +65,7 @@ class Shards:
         return self.lab.run(host, f"{CLI} -c {command}", check=check).strip()
 
     def leading(self, host: str = "data-a1") -> dict[str, str]:
-        """Primaries that nobody takes for failed, and the first of their slots, as a member sees them."""
+        """Return the primaries that are not marked as failed, with their first slot range, from a member's view."""
         names = {self.lab.address(name): name for name in MEMBERS}
         lines = [line.split() for line in self.cli("cluster nodes", host).splitlines()]
         return {
@@ -75,36 +75,36 @@ class Shards:
         }
 
     def started(self, host: str) -> int:
-        """When a member's server began, in microseconds since the machine's start."""
+        """Return the start time of a member's server, in microseconds since boot."""
         return int(self.lab.run(host, "systemctl show -P ExecMainStartTimestampMonotonic redis-server"))
 
     def killed(self, name: str, when: str, *options: str) -> None:
-        """Kill a run at a task, a moment after it began."""
-        moved = replace(self.lab, site=str(self.place))  # an absolute path stays what it is
+        """Kill a run shortly after a task starts."""
+        moved = replace(self.lab, site=str(self.place))  # an absolute path is used unchanged
         moved.killed(ROOT / f"playbooks/{name}.yml", "--tags", "redis", *options, when=when, after=1)
 
     def zones(self, host: str = "data-a1") -> list[str]:
-        """Zones of the primaries."""
+        """Return the zones of the primaries."""
         return sorted(name[-2] for name in self.leading(host))
 
 
 @pytest.fixture(scope="module")
 def shards(lab: RunningLab, tmp_path_factory: pytest.TempPathFactory) -> Iterator[Shards]:
-    place = tmp_path_factory.mktemp("inventories") / "shards"
-    shutil.copytree(lab.inventory, place)
+    inventory = tmp_path_factory.mktemp("inventories") / "shards"
+    shutil.copytree(lab.inventory, inventory)
     for name in ("postgresql", "tier_app"):
-        (place / f"group_vars/{name}.yml").unlink()
-    with (place / "group_vars/redis.yml").open("a", encoding="utf-8") as file:
+        (inventory / f"group_vars/{name}.yml").unlink()
+    with (inventory / "group_vars/redis.yml").open("a", encoding="utf-8") as file:
         file.write("redis_topology: cluster\n")
-    site = yaml.safe_load((place / "site.yml").read_text(encoding="utf-8"))
+    site = yaml.safe_load((inventory / "site.yml").read_text(encoding="utf-8"))
     network = site["network"].split(".")[:2]
 
     def pool(services: list[str], *hosts: str) -> dict[str, object]:
-        found = [
+        entries = [
             {"name": host, "zone": host[-2], "address": ".".join(network + lab.address(host).split(".")[2:])}
             for host in hosts
         ]
-        return {"tier": "data", "services": services, "hosts": found}
+        return {"tier": "data", "services": services, "hosts": entries}
 
     site["pools"] = {
         "both": pool(["etcd", "redis"], "data-a1", "data-c1"),
@@ -113,20 +113,20 @@ def shards(lab: RunningLab, tmp_path_factory: pytest.TempPathFactory) -> Iterato
         "more": pool(["redis"], "app-c1", "spare-b1"),
     }
     site["ports"] = {"redis": {"server": PORT}}
-    (place / "site.yml").write_text(f"---\n{yaml.safe_dump(site, sort_keys=False)}", encoding="utf-8")
-    done = Shards(lab, place).play("site")
-    assert done.returncode == 2
-    assert "redis_topology: cluster is declared, and" in done.stdout, done.stdout[-3000:]
+    (inventory / "site.yml").write_text(f"---\n{yaml.safe_dump(site, sort_keys=False)}", encoding="utf-8")
+    result = Shards(lab, inventory).play("site")
+    assert result.returncode == 2
+    assert "redis_topology: cluster is declared, and" in result.stdout, result.stdout[-3000:]
     for host in ("data-a1", "data-b1", "data-c1"):
         lab.run(host, EMPTY)
-    yield Shards(lab, place)
+    yield Shards(lab, inventory)
 
 
 def test_they_form_in_a_run_that_was_killed_before(shards: Shards) -> None:
-    """Not in the place of the cluster that was there before, unless that is given up."""
+    """The bootstrap replaces the previous cluster only after the data loss is confirmed."""
     good(shards.play("site", tags="base,backup_store"))
-    anew = given_up(shards.play("site"))
-    shards.killed("site", "Make the shards whole", *anew)
+    confirmation = given_up(shards.play("site"))
+    shards.killed("site", "Make the shards whole", *confirmation)
     good(shards.play("site"))
     good(shards.play("verify"))
     assert shards.zones() == ["a", "b", "c"]
@@ -140,11 +140,11 @@ def test_a_lost_zone_loses_no_slot_and_the_next_run_spreads_the_primaries(shards
     lost = [host for host in MEMBERS if host[-2] == "b"]
     for host in lost:
         shards.lab.stop(host)
-    eventually(lambda: len(shards.leading()) == 3 and "b" not in shards.zones(), 120, "replicas lead", pause=1)
+    eventually(lambda: len(shards.leading()) == 3 and "b" not in shards.zones(), 120, "replicas are promoted", pause=1)
     assert [shards.cli(f"get test:{number}") for number in range(30)] == [str(number) for number in range(30)]
-    said = shards.play("verify")
-    assert said.returncode == 2
-    assert f"{lost[0]} is down" in said.stdout
+    result = shards.play("verify")
+    assert result.returncode == 2
+    assert f"{lost[0]} is down" in result.stdout
     for host in lost:
         shards.lab.start(host)
     good(shards.play("site"))
@@ -158,37 +158,37 @@ def test_a_restart_of_all_and_a_primary_that_leaves_lose_nothing(shards: Shards)
     good(shards.play("site", "-e", json.dumps({"redis_settings": {"io-threads": 2}})))
     assert {shards.cli("config get io-threads", host).split()[1] for host in MEMBERS} == {"2"}
     assert shards.cli("get test:restart") == "kept"
-    leaver = next(host for host in shards.leading() if not host.startswith("data"))
-    good(shards.play("remove", "-e", f"remove_host={leaver}"))
-    assert shards.lab.address(leaver) not in shards.cli("cluster nodes")
+    removed = next(host for host in shards.leading() if not host.startswith("data"))
+    good(shards.play("remove", "-e", f"remove_host={removed}"))
+    assert shards.lab.address(removed) not in shards.cli("cluster nodes")
     assert shards.cli("get test:restart") == "kept"
-    shards.lab.run(leaver, "rm -rf /var/lib/redis/holdfast")
+    shards.lab.run(removed, "rm -rf /var/lib/redis/holdfast")
     good(shards.play("site"))
     good(shards.play("verify"))
     assert shards.zones() == ["a", "b", "c"]
 
 
 def piped(lab: RunningLab, commands: Sequence[str]) -> list[str]:
-    """The lines that many commands print, without those that tell which member was asked."""
-    said = lab.run(MEMBERS[0], f"{CLI} -c", "".join(f"{command}\n" for command in commands))
-    return [line for line in said.splitlines() if line and not line.startswith("-> ")]
+    """Run many commands and return their output lines, without the redirection notices."""
+    output = lab.run(MEMBERS[0], f"{CLI} -c", "".join(f"{command}\n" for command in commands))
+    return [line for line in output.splitlines() if line and not line.startswith("-> ")]
 
 
 class Clients(Service):
-    """What writes to shards, each client to all of them."""
+    """Redis Cluster clients, each of which writes to all shards."""
 
     @cached_property
     def members(self) -> Sequence[str]:
         return MEMBERS
 
     def prepare(self, host: str, run: str) -> Mapping[str, Any]:
-        told = dict(super().prepare(host, run))
-        return {**told, "shards": [self.lab.address(member) for member in MEMBERS], "port": PORT}
+        settings = dict(super().prepare(host, run))
+        return {**settings, "shards": [self.lab.address(member) for member in MEMBERS], "port": PORT}
 
     def present(self, run: str) -> Mapping[str, Sequence[int]]:
-        """What all primaries have together."""
-        found = piped(self.lab, [f"lrange app:chaos:{run}:{number} 0 -1" for number in range(KEYS)])
-        return {"all": [int(number) for number in found]}
+        """Return the combined writes of all primaries."""
+        numbers = piped(self.lab, [f"lrange app:chaos:{run}:{number} 0 -1" for number in range(KEYS)])
+        return {"all": [int(number) for number in numbers]}
 
 
 def test_a_new_password_while_applications_write(shards: Shards) -> None:
@@ -197,10 +197,10 @@ def test_a_new_password_while_applications_write(shards: Shards) -> None:
     options = ["--extra-vars", json.dumps({"rotate_secret": "redis/app_cache", "credentials_files": files})]
     good(shards.play("site", *options, tags="credentials"))
     before = shards.lab.run("app-c1", f"cat {FILE}")
-    clients = {host: {"credentials": FILE, "lifetime": life, "timeout": 30} for host, life in WRITERS.items()}
+    clients = {host: {"credentials": FILE, "lifetime": lifetime, "timeout": 30} for host, lifetime in WRITERS.items()}
     with unharmed(Clients(shards.lab), clients, "shards-rotation"):
-        done = shards.play("rotate", *options, tags="all")
-    good(done)
+        result = shards.play("rotate", *options, tags="all")
+    good(result)
     assert shards.lab.run("app-c1", f"cat {FILE}") != before
     good(shards.play("verify"))
 
@@ -212,10 +212,12 @@ def test_newer_packages_and_the_primaries_are_the_last(shards: Shards) -> None:
         shards.cli("set test:upgrade kept")
         former = set(shards.leading())
         good(shards.play("upgrade"))
-        found = newer_packages.versions(shards.lab, MEMBERS, packages)
-        assert all(version.endswith("+lab1") for has in found.values() for version in has.values()), found
-        began = sorted(MEMBERS, key=shards.started)
-        assert set(began[3:]) == former, began
+        installed = newer_packages.versions(shards.lab, MEMBERS, packages)
+        assert all(version.endswith("+lab1") for versions in installed.values() for version in versions.values()), (
+            installed
+        )
+        start_order = sorted(MEMBERS, key=shards.started)
+        assert set(start_order[3:]) == former, start_order
         assert shards.cli("get test:upgrade") == "kept"
         good(shards.play("verify"))
         assert shards.zones() == ["a", "b", "c"]
@@ -224,7 +226,7 @@ def test_newer_packages_and_the_primaries_are_the_last(shards: Shards) -> None:
         newer_packages.withdraw(shards.lab, MEMBERS)
 
 
-#: Commands that make a key of each kind, and those that read them.
+#: Commands that create a key of each type, followed by the commands that read them.
 FILLED = [
     *(f"set copied:{number} {number * 7}" for number in range(300)),
     "hset copied:hash a 1 b 2",
@@ -244,14 +246,14 @@ READ = [
 
 
 def test_a_copy_brings_every_key_back_onto_members_that_lost_all(shards: Shards) -> None:
-    """The restore is killed in its middle, and run again."""
+    """The restore is interrupted and rerun."""
     piped(shards.lab, FILLED)
     before = piped(shards.lab, READ)
     good(shards.play("backup"))
     first = next(host for host, slots in shards.leading().items() if slots.startswith("0-"))
     manifest = json.loads(shards.lab.run(first, "cat /var/lib/holdfast/backup/redis/last.json"))["manifest"]
-    copied = [pair for shard in manifest["figures"]["shards"] for pair in shard["slots"]]
-    assert sum(last - begin + 1 for begin, last in copied) == 16384
+    slot_ranges = [pair for shard in manifest["figures"]["shards"] for pair in shard["slots"]]
+    assert sum(last - begin + 1 for begin, last in slot_ranges) == 16384
     piped(shards.lab, ["set copied:1 other", "set copied:later other"])
     refused = shards.play("restore", "-e", json.dumps({"redis_cluster_replicas": 2}))
     assert refused.returncode == 2
@@ -279,11 +281,11 @@ def test_without_a_shard_there_is_no_copy(shards: Shards) -> None:
     replicas = [names[words[1].split(":")[0]] for words in lines if words[3] == id_of[leader]]
     for host in (*replicas, leader):
         shards.lab.run(host, "systemctl stop redis-server")
-    asked = next(host for host in MEMBERS if host not in (*replicas, leader))
-    eventually(lambda: leader not in shards.leading(asked), 60, f"{leader} counts as failed")
-    said = shards.play("backup")
-    assert said.returncode == 2
-    assert f"no primary that answers has the slots {slots}; a copy without them would be none" in said.stdout
+    observer = next(host for host in MEMBERS if host not in (*replicas, leader))
+    eventually(lambda: leader not in shards.leading(observer), 60, f"{leader} is marked as failed")
+    result = shards.play("backup")
+    assert result.returncode == 2
+    assert f"no primary that answers has the slots {slots}; a copy without them would be none" in result.stdout
     for host in (*replicas, leader):
         shards.lab.run(host, "systemctl start redis-server")
     good(shards.play("site"))

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What a member looks like from outside: who gets in, what is encrypted, and what lies where."""
+"""Black-box tests of a member: authentication, encryption and file permissions."""
 
 from __future__ import annotations
 
@@ -25,58 +25,60 @@ for words in [["AUTH", user, password], *commands]:
 
 
 def ask(redis: Redis, port: int, *commands: list[str], user: str = "", host: str = "data-a1") -> list[str]:
-    """The first line of each reply, the login's first, to an application on a host of another tier."""
+    """Send commands as an application in another tier. Returns the first line of each reply, starting with AUTH."""
     name, password = redis.lab.credential("redis/app_cache")
-    given = json.dumps([redis.lab.address(host), port, user or name, password, commands])
-    return redis.lab.run("app-c1", f"python3 -c '{APP}'", given).splitlines()
+    request = json.dumps([redis.lab.address(host), port, user or name, password, commands])
+    return redis.lab.run("app-c1", f"python3 -c '{APP}'", request).splitlines()
 
 
 @pytest.mark.parametrize("host", MEMBERS)
 def test_what_is_secret_is_its_owners_alone(redis: Redis, host: str) -> None:
-    own = redis.lab.run(
+    runtime_files = redis.lab.run(
         host, "stat -c '%a %U %n' /var/lib/redis/holdfast/{server.conf,users.acl} /var/lib/redis/sentinel/*"
     )
-    assert all(line.split()[0] in ("600", "660", "640") and line.split()[1] == "redis" for line in own.splitlines()), (
-        own
+    assert all(
+        line.split()[0] in ("600", "660", "640") and line.split()[1] == "redis" for line in runtime_files.splitlines()
+    ), runtime_files
+    directories = redis.lab.run(host, "stat -c '%a %U' /var/lib/redis/holdfast /var/lib/redis/sentinel")
+    assert directories == "700 redis\n" * 2
+    managed_files = redis.lab.run(
+        host, "stat -c '%a %U %G' /etc/redis/holdfast-running.conf /etc/holdfast/redis/cli.env"
     )
-    place = redis.lab.run(host, "stat -c '%a %U' /var/lib/redis/holdfast /var/lib/redis/sentinel")
-    assert place == "700 redis\n" * 2
-    ours = redis.lab.run(host, "stat -c '%a %U %G' /etc/redis/holdfast-running.conf /etc/holdfast/redis/cli.env")
-    assert ours == "600 redis redis\n600 root root\n"
+    assert managed_files == "600 redis redis\n600 root root\n"
 
 
 def test_an_application_has_its_own_keys_and_no_other(redis: Redis) -> None:
     leader = redis.primary()
     commands = [["SET", "app:test", "1"], ["SET", "other", "1"], ["FLUSHALL"], ["CONFIG", "GET", "masterauth"]]
-    said = ask(redis, 6379, *commands, host=leader)
-    assert said[:2] == ["+OK", "+OK"]
-    assert all(line.startswith("-NOPERM") for line in said[2:]), said
+    replies = ask(redis, 6379, *commands, host=leader)
+    assert replies[:2] == ["+OK", "+OK"]
+    assert all(line.startswith("-NOPERM") for line in replies[2:]), replies
 
 
 def test_an_application_asks_the_sentinels_and_can_do_nothing_there(redis: Redis) -> None:
-    said = ask(redis, 26379, ["SENTINEL", "GET-MASTER-ADDR-BY-NAME", "lab"], user="")
-    assert said == ["+OK", "*2"]
+    replies = ask(redis, 26379, ["SENTINEL", "GET-MASTER-ADDR-BY-NAME", "lab"], user="")
+    assert replies == ["+OK", "*2"]
     refused = ask(redis, 26379, ["SENTINEL", "FAILOVER", "lab"], ["SENTINEL", "RESET", "lab"])
     assert refused[0] == "+OK"
     assert refused[1].startswith("-NOPERM")
 
 
 def test_nobody_gets_in_without_a_password_or_in_the_clear(redis: Redis) -> None:
-    said = redis.lab.run(
+    output = redis.lab.run(
         "data-b1", f"redis-cli --tls --cacert /etc/holdfast/ca.crt -h {redis.lab.address('data-a1')} ping", check=False
     )
-    assert "NOAUTH" in said
+    assert "NOAUTH" in output
     plain = redis.lab.run("data-b1", f"timeout 5 redis-cli -h {redis.lab.address('data-a1')} ping 2>&1", check=False)
     assert "PONG" not in plain
     assert ask(redis, 6379, user="default")[0].startswith("-WRONGPASS")
 
 
 def test_the_copies_have_a_timer(redis: Redis) -> None:
-    shown = redis.lab.run("data-c1", "systemctl show --value -p SubState holdfast-backup-redis.timer").strip()
-    assert shown in ("waiting", "running")  # running: its service is at work; "elapsed" would never start again
+    substate = redis.lab.run("data-c1", "systemctl show --value -p SubState holdfast-backup-redis.timer").strip()
+    assert substate in ("waiting", "running")  # running: its service is active; "elapsed" would never fire again
 
 
 def test_the_first_run_leaves_a_copy_in_each_store(redis: Redis) -> None:
-    found = [redis.lab.run(host, "cat /var/lib/holdfast/backup/redis/last.json || true") for host in MEMBERS]
-    made = next(json.loads(text)["repositories"] for text in found if text)
-    assert {name for name, result in made.items() if result["id"]} == {"backup-a1", "backup-b1"}
+    reports = [redis.lab.run(host, "cat /var/lib/holdfast/backup/redis/last.json || true") for host in MEMBERS]
+    repositories = next(json.loads(text)["repositories"] for text in reports if text)
+    assert {name for name, result in repositories.items() if result["id"]} == {"backup-a1", "backup-b1"}

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A Redis server that somebody else set up: the first primary of a new cluster begins with a copy of its data."""
+"""Adoption of an existing Redis server: its data seeds the first primary of a new cluster."""
 
 from __future__ import annotations
 
@@ -15,13 +15,13 @@ from ansible_collections.holdfast.platform.plugins.module_utils._host.run import
 from ansible_collections.holdfast.platform.plugins.module_utils._redis import data, snapshot, state
 from ansible_collections.holdfast.platform.plugins.module_utils._redis.client import info
 
-#: Of Debian's package, which our own server runs by too, with other settings.
+#: The Debian package's configuration. The managed server uses the same package with a different configuration.
 CONFIGURATION = Path("/etc/redis/redis.conf")
 
 
 @dataclass(frozen=True)
 class Server:
-    """Where the server is, from its own file of settings."""
+    """The address and data location of the existing server, from its configuration file."""
 
     port: str
     socket: str
@@ -32,7 +32,7 @@ class Server:
 
     @classmethod
     def of(cls, told: Mapping[str, str]) -> Server:
-        """Read the settings; what is not there is Redis' own default."""
+        """Build the server from its settings, using the Redis defaults for missing ones."""
         return cls(
             port=told.get("port", "6379"),
             socket=told.get("unixsocket", ""),
@@ -44,74 +44,77 @@ class Server:
 
     @property
     def snapshot(self) -> Path:
-        """The file that it writes all its data to."""
+        """The path of the RDB snapshot."""
         return self.data / self.file
 
     def call(self, *command: str) -> str:
-        """What it says to a command. Raises Failed."""
-        where = ["-s", self.socket] if self.port == "0" else ["-h", "127.0.0.1", "-p", self.port]
+        """Run a command and return its output. Raises Failed."""
+        target = ["-s", self.socket] if self.port == "0" else ["-h", "127.0.0.1", "-p", self.port]
         env = {"REDISCLI_AUTH": self.password} if self.password else {}
-        said = run(["redis-cli", *where, *command], env=env, timeout=60).out
-        if said.startswith(("ERR ", "NOAUTH", "NOPERM", "(error)")):
-            raise Failed(f"the server refuses {command[0]}: {said.strip()}")
-        return said
+        output = run(["redis-cli", *target, *command], env=env, timeout=60).out
+        if output.startswith(("ERR ", "NOAUTH", "NOPERM", "(error)")):
+            raise Failed(f"the server rejected {command[0]}: {output.strip()}")
+        return output
 
 
 def size(text: str) -> int:
-    """Bytes of a figure as Redis reads it, such as 512mb."""
+    """Convert a Redis size, such as 512mb, to bytes."""
     return int(state.plain(text) or 0)
 
 
 def reasons(facts: Mapping[str, str], memory: int) -> list[str]:
-    """Say why the data can't be taken. facts: its INFO. memory: bytes that ours may have; 0 for any number."""
-    found = []
+    """Return the reasons why the data cannot be adopted.
+
+    facts: the server's INFO fields. memory: the new server's memory limit in bytes, or 0 for no limit.
+    """
+    problems = []
     if facts["role"] != "master":
-        found.append(f"it follows {facts.get('master_host', 'another server')}: adopt that one")
+        problems.append(f"it is a replica of {facts.get('master_host', 'another server')}: adopt that server instead")
     if facts.get("cluster_enabled") == "1":
-        found.append("it is one of several shards, and has a part of the data only")
+        problems.append("it is a Redis Cluster node and holds only part of the data")
     if memory and int(facts["used_memory"]) > memory:
-        found.append(
-            f"it has {int(facts['used_memory']) // 2**20} MiB of data, and ours would throw out what is over "
-            f"{memory // 2**20}: raise redis_maxmemory"
+        problems.append(
+            f"it has {int(facts['used_memory']) // 2**20} MiB of data, and the new server would evict everything above "
+            f"{memory // 2**20} MiB: raise redis_maxmemory"
         )
-    return found
+    return problems
 
 
 def save(server: Server, unit: str, memory: int, place: Path) -> None:
-    """Let the running server write all that it has, and stop it. Raises Failed, and it runs as before."""
+    """Save all data of the running server, then stop it. Raises Failed, leaving the server running."""
 
-    def fit() -> Collection[str]:
+    def check_server() -> Collection[str]:
         return reasons(info(server.call("INFO", "everything")), memory)
 
-    def written() -> Collection[str]:
-        server.call("SAVE")  # what can't be written now can't be written at its end
+    def check_save() -> Collection[str]:
+        server.call("SAVE")  # if saving fails now, it would also fail at shutdown
         return tried.room(place, 2 * server.snapshot.stat().st_size + 2**26)
 
-    tried.insist("adoption of the Redis server", fit)
-    tried.insist("adoption of the Redis server", written)
-    server.call("CONFIG", "SET", "save", "3600 1")  # it writes its last changes when it is told to stop
+    tried.insist("adoption of the Redis server", check_server)
+    tried.insist("adoption of the Redis server", check_save)
+    server.call("CONFIG", "SET", "save", "3600 1")  # with a save point, Redis saves its last changes at shutdown
     run(["systemctl", "stop", unit], timeout=1800)
 
 
 def stale(server: Server) -> bool:
-    """Whether a stopped server has data that its snapshot lacks."""
+    """Return whether a stopped server has data that is missing from its snapshot."""
     if not server.snapshot.exists():
         return True
-    appended = [file.stat().st_mtime for file in (server.data / server.appended).glob("*.aof")]
-    return max(appended, default=0) > server.snapshot.stat().st_mtime
+    aof_mtimes = [file.stat().st_mtime for file in (server.data / server.appended).glob("*.aof")]
+    return max(aof_mtimes, default=0) > server.snapshot.stat().st_mtime
 
 
 def take(server: Server, place: Path) -> int:
-    """Let ours begin with a copy of the stopped server's data; the number of keys. Raises Failed."""
+    """Copy the stopped server's snapshot to the new server, and return the number of keys. Raises Failed."""
     if stale(server):
         raise Failed(
-            f"{server.snapshot} is not all that the server had: start it as it was, or have it write its snapshot "
-            "(`redis-cli save`), and run this again"
+            f"{server.snapshot} does not contain all of the server's data: start the server with its previous "
+            "configuration, or make it save a snapshot (`redis-cli save`), then rerun"
         )
     count = snapshot.keys(run(["redis-check-rdb", str(server.snapshot)], user="redis").out)
-    draft = place / f"{data.SNAPSHOT}.adopted"
-    argv = ["cp", "--reflink=auto", "--", str(server.snapshot), str(draft)]
+    temporary = place / f"{data.SNAPSHOT}.adopted"
+    argv = ["cp", "--reflink=auto", "--", str(server.snapshot), str(temporary)]
     run(argv, user="redis", timeout=3600)
     with as_owner(place):
-        draft.rename(place / data.SNAPSHOT)  # from here on the member has data
+        temporary.rename(place / data.SNAPSHOT)  # from this point, the member has data
     return count

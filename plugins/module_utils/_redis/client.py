@@ -1,10 +1,10 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A client of Redis and its Sentinels with the standard library alone: TLS, a login, and many commands in one go.
+"""A Redis and Sentinel client that uses only the standard library, with TLS, authentication and pipelining.
 
-The protocol is RESP2 (https://redis.io/docs/latest/develop/reference/protocol-spec/): every reply is a text, a number,
-None, a list of these, or an Error.
+The protocol is RESP2 (https://redis.io/docs/latest/develop/reference/protocol-spec/): every reply is a string, an
+integer, None, a list of these, or an Error.
 """
 
 from __future__ import annotations
@@ -22,24 +22,27 @@ Word = Union[str, int]
 
 
 class Unreachable(Failed):
-    """Nobody answers there, or not as Redis does."""
+    """The server does not respond, or does not speak the Redis protocol."""
 
 
 class Refused(Failed):
-    """The server knows no such user, or not this password."""
+    """The server rejected the user name or password."""
 
 
 @dataclass(frozen=True)
 class Error:
-    """A reply that is an error; the first word of text is its kind."""
+    """An error reply. The first word of `text` is the error code."""
 
     text: str
 
 
 @dataclass(frozen=True)
 class Server:
-    """Where to connect: host and port, ca (file with the authorities that sign its certificate), the name that it has
-    to prove (the host itself when it is empty), and seconds that anything may take."""
+    """Connection settings of a server.
+
+    ca: the file with the CAs that sign its certificate. name: the name that the certificate must match (defaults to
+    the host). timeout: in seconds, for every socket operation.
+    """
 
     host: str
     port: int
@@ -52,10 +55,10 @@ class Server:
 
 
 class Client:
-    """A connection that is made with the first command. Use it as a context, so that it is closed."""
+    """A connection that opens on the first command. Use it as a context manager to close it."""
 
     def __init__(self, server: Server, user: str, passwords: Sequence[str]) -> None:
-        """Keep how to get in: the first of passwords that the server takes."""
+        """Store the credentials. The client uses the first password that the server accepts."""
         self.server, self.user, self.passwords = server, user, list(passwords)
         self._stream: ssl.SSLSocket | None = None
         self._rest = b""
@@ -69,49 +72,51 @@ class Client:
         self.close()
 
     def close(self) -> None:
-        """End the connection."""
+        """Close the connection."""
         if self._stream:
             self._stream.close()
         self._stream, self._rest = None, b""
 
     def call(self, *words: Word) -> Any:
-        """The reply to one command. Raises Unreachable, Refused, and Failed for a reply that is an error."""
+        """Send one command and return its reply. Raises Unreachable, Refused, or Failed for an error reply."""
         reply = self.pipeline([words])[0]
         if isinstance(reply, Error):
-            raise Failed(f"redis {self.server} refused {' '.join(map(str, words[:2]))}: {reply.text}")
+            raise Failed(f"redis {self.server} rejected {' '.join(map(str, words[:2]))}: {reply.text}")
         return reply
 
     def pipeline(self, commands: Sequence[Sequence[Word]]) -> list[Any]:
-        """The replies to all commands, sent at once. Raises Unreachable and Refused; errors stand among the replies."""
+        """Send all commands at once and return their replies, including errors. Raises Unreachable and Refused."""
         if self._stream is None:
             self.log_in()
         return self._ask(commands)
 
     def unauthenticated(self, *words: Word) -> Any:
-        """The reply to a command of somebody who has not logged in; an Error when all is well. Raises Unreachable."""
+        """Send a command without authenticating. A secured server returns an Error. Raises Unreachable."""
         self._connect()
         return self._ask([words])[0]
 
     def _connect(self) -> None:
         try:
             context = ssl.create_default_context(cafile=self.server.ca)
-            plain = socket.create_connection((self.server.host, self.server.port), self.server.timeout)
-            self._stream = context.wrap_socket(plain, server_hostname=self.server.name or self.server.host)
+            tcp_socket = socket.create_connection((self.server.host, self.server.port), self.server.timeout)
+            self._stream = context.wrap_socket(tcp_socket, server_hostname=self.server.name or self.server.host)
         except (OSError, ValueError) as error:
-            raise Unreachable(f"redis {self.server} does not answer: {error}") from error
+            raise Unreachable(f"redis {self.server} is not responding: {error}") from error
 
     def log_in(self) -> None:
-        """Connect, and prove who we are. Raises Unreachable and Refused."""
+        """Connect and authenticate. Raises Unreachable and Refused."""
         self._connect()
-        said = "no password is known"
+        message = "no password is available"
         for password in self.passwords:
             reply = self._ask([("AUTH", self.user, password)])[0]
             if not isinstance(reply, Error):
                 return
-            said = reply.text
+            message = reply.text
         self.close()
-        wrong = "WRONGPASS" in said or not self.passwords
-        raise (Refused if wrong else Unreachable)(f"redis {self.server} does not let {self.user} in: {said}")
+        bad_credentials = "WRONGPASS" in message or not self.passwords
+        raise (Refused if bad_credentials else Unreachable)(
+            f"redis {self.server} did not authenticate {self.user}: {message}"
+        )
 
     def _open(self) -> ssl.SSLSocket:
         if self._stream is None:
@@ -124,7 +129,7 @@ class Client:
             return [self._reply() for _ in commands]
         except (OSError, ValueError, IndexError) as error:
             self.close()
-            raise Unreachable(f"redis {self.server} does not answer: {error}") from error
+            raise Unreachable(f"redis {self.server} is not responding: {error}") from error
 
     def _reply(self) -> Any:
         line = self._until_line()
@@ -139,13 +144,13 @@ class Client:
             return None if int(rest) < 0 else self._exactly(int(rest)).decode(errors="surrogateescape")
         if kind == b"*":
             return None if int(rest) < 0 else [self._reply() for _ in range(int(rest))]
-        raise ValueError(f"a reply that begins with {kind!r} is none of Redis")
+        raise ValueError(f"a reply that starts with {kind!r} is not a valid Redis reply")
 
     def _more(self) -> None:
-        part = self._open().recv(1 << 16)
-        if not part:
-            raise OSError("it closed the connection")
-        self._rest += part
+        chunk = self._open().recv(1 << 16)
+        if not chunk:
+            raise OSError("the server closed the connection")
+        self._rest += chunk
 
     def _until_line(self) -> bytes:
         while b"\r\n" not in self._rest:
@@ -161,25 +166,25 @@ class Client:
 
 
 def encode(words: Sequence[Word]) -> bytes:
-    """A command as Redis reads it."""
+    """Encode a command in RESP."""
     parts = [str(word).encode(errors="surrogateescape") for word in words]
     return b"*%d\r\n" % len(parts) + b"".join(b"$%d\r\n%s\r\n" % (len(part), part) for part in parts)
 
 
 def pairs(flat: Sequence[Any] | None) -> dict[str, Any]:
-    """A reply that lists names and values in turn, as a mapping."""
+    """Convert a reply of alternating names and values to a mapping."""
     flat = flat or []
     return {str(flat[index]): flat[index + 1] for index in range(0, len(flat) - 1, 2)}
 
 
 def info(text: str) -> dict[str, str]:
-    """What INFO says."""
+    """Parse the output of INFO."""
     return dict(line.split(":", 1) for line in text.splitlines() if ":" in line and not line.startswith("#"))
 
 
 def split(address: str) -> tuple[str, int]:
-    """Host and port of `host:port`. Raises Failed."""
+    """Split `host:port` into host and port. Raises Failed."""
     host, _, port = address.rpartition(":")
     if not host or not port.isdigit():
-        raise Failed(f"'{address}' is no address; write it as 10.77.1.11:6379")
+        raise Failed(f"'{address}' is not a valid address; use the format 10.77.1.11:6379")
     return host.strip("[]"), int(port)

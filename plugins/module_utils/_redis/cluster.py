@@ -1,9 +1,9 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""One look at a Redis cluster with Sentinels: who is there, who leads, what is wrong. Deciding is apart from asking.
+"""The observed state of a Sentinel-managed cluster: members, primary and problems. Decisions are separate from I/O.
 
-The primary is what the Sentinels say and the member itself confirms; a place in the inventory decides nothing.
+The primary is the member that the Sentinels report and that confirms the role itself. Inventory order is irrelevant.
 """
 
 from __future__ import annotations
@@ -24,7 +24,7 @@ from ansible_collections.holdfast.platform.plugins.module_utils._redis.client im
     split,
 )
 
-#: Options of every module that talks to a cluster; the fragment `redis` documents them.
+#: Options of every module that connects to a cluster, documented in the `redis` doc fragment.
 OPTIONS: dict[str, Any] = {
     "members": {"type": "dict", "required": True},
     "sentinels": {"type": "dict", "required": True},
@@ -37,13 +37,13 @@ OPTIONS: dict[str, Any] = {
     "replicas": {"type": "int", "default": 1},
 }
 
-#: Bytes of the replication stream by which a replica may trail.
+#: Maximum replication lag of a replica, in bytes.
 BEHIND = 1024 * 1024
 
 
 @dataclass(frozen=True)
 class Access:
-    """How members are asked: file of the authorities, user, the passwords that may be the right one, and seconds."""
+    """Connection settings for all members: the CA file, the user, the candidate passwords and a timeout in seconds."""
 
     ca: str
     user: str
@@ -51,16 +51,18 @@ class Access:
     timeout: float = 5
 
     def client(self, address: str) -> Client:
-        """A client of one member or Sentinel; address is `host:port`."""
+        """Return a client for the member or Sentinel at `host:port`."""
         host, port = split(address)
         return Client(Server(host, port, self.ca, timeout=self.timeout), self.user, self.passwords)
 
 
 @dataclass(frozen=True)
 class Member:
-    """What a member says of itself. primary: the address that a replica follows. offset: bytes of the replication
-    stream that it has. attached: addresses of its replicas that are online. priority: the lower the sooner Sentinels
-    let it lead, and 0 is never. error: why it did not answer."""
+    """The state that a member reports.
+
+    primary: the address of a replica's primary. offset: its replication offset in bytes. attached: the addresses of
+    its online replicas. priority: Sentinels promote the lowest value first, and never 0. error: why the query failed.
+    """
 
     name: str
     address: str
@@ -78,8 +80,11 @@ class Member:
 
 @dataclass(frozen=True)
 class Sentinel:
-    """What a Sentinel says: the primary's address, the epoch of that knowledge, how many other Sentinels and which
-    replicas it knows, its quorum, the flags of the primary, and whether enough Sentinels are there (empty: yes)."""
+    """The state that a Sentinel reports.
+
+    primary, epoch, flags: the primary's address, configuration epoch and flags. others: the number of other known
+    Sentinels. replicas: the known replicas. unusable: the CKQUORUM error, or empty if enough Sentinels are reachable.
+    """
 
     name: str
     address: str
@@ -95,91 +100,94 @@ class Sentinel:
 
 @dataclass(frozen=True)
 class Reading:
-    """One look: all declared members and Sentinels by name."""
+    """The observed state of all declared members and Sentinels, by name."""
 
     members: Mapping[str, Member]
     sentinels: Mapping[str, Sentinel]
 
     def named(self, address: str) -> str:
-        """The member's name for people; the address when it is nobody's."""
+        """Return the name of the member at an address, or the address if no member has it."""
         return next((member.name for member in self.members.values() if member.address == address), address)
 
 
 def join(host: str, port: Any) -> str:
-    """`host:port`, with brackets around an IPv6 address."""
+    """Format `host:port`, with brackets around an IPv6 address."""
     return f"[{host}]:{port}" if ":" in host else f"{host}:{port}"
 
 
 def claimed(reading: Reading) -> str:
-    """The address that the Sentinels with the newest knowledge call the primary; empty when none does."""
-    seen = [sentinel for sentinel in reading.sentinels.values() if not sentinel.error and sentinel.primary]
-    if not seen:
+    """Return the primary's address according to the Sentinels with the highest epoch, or an empty string."""
+    reporting = [sentinel for sentinel in reading.sentinels.values() if not sentinel.error and sentinel.primary]
+    if not reporting:
         return ""
-    newest = max(sentinel.epoch for sentinel in seen)
-    return Counter(sentinel.primary for sentinel in seen if sentinel.epoch == newest).most_common(1)[0][0]
+    highest_epoch = max(sentinel.epoch for sentinel in reporting)
+    return Counter(sentinel.primary for sentinel in reporting if sentinel.epoch == highest_epoch).most_common(1)[0][0]
 
 
 def primary(reading: Reading) -> str:
-    """The address of the live primary; empty when there is none at the moment.
+    """Return the address of the live primary, or an empty string if there is currently none.
 
-    Without a Sentinel the only member that leads is it, or the only one with replicas. Raises Failed when several lead.
+    If no Sentinel reports a primary, use the only member with that role, or the only one with replicas. Raises Failed
+    if that is ambiguous.
     """
-    leading = {member.address: member for member in reading.members.values() if member.role == "master"}
-    told = claimed(reading)
-    if told:
-        return told if told in leading else ""
-    if len(leading) > 1:
-        leading = {address: member for address, member in leading.items() if member.attached}
-    if len(leading) > 1:
-        names = ", ".join(sorted(reading.named(address) for address in leading))
-        raise Failed(f"several members lead, and no Sentinel says which is right: {names}")
-    return next(iter(leading), "")
+    primaries = {member.address: member for member in reading.members.values() if member.role == "master"}
+    reported = claimed(reading)
+    if reported:
+        return reported if reported in primaries else ""
+    if len(primaries) > 1:
+        primaries = {address: member for address, member in primaries.items() if member.attached}
+    if len(primaries) > 1:
+        names = ", ".join(sorted(reading.named(address) for address in primaries))
+        raise Failed(f"several members are primaries, and no Sentinel reports which one is correct: {names}")
+    return next(iter(primaries), "")
 
 
 def lag(reading: Reading, member: Member) -> int:
-    """Bytes of the replication stream that a member does not have yet."""
-    newest = max((other.offset for other in reading.members.values() if other.role == "master"), default=0)
-    return max(0, newest - member.offset)
+    """Return a member's replication lag in bytes."""
+    primary_offset = max((other.offset for other in reading.members.values() if other.role == "master"), default=0)
+    return max(0, primary_offset - member.offset)
 
 
 def unfit(reading: Reading, member: Member, leader: str, behind: int = BEHIND) -> str:
-    """Why a member is not in service; empty when it is. leader: the primary's address."""
+    """Return why a member is not in service, or an empty string. leader: the primary's address."""
     if member.error:
         return f"{member.name} is down: {member.error}"
     if member.loading:
         return f"{member.name} is still loading its data"
     if member.address == leader:
-        return "" if member.role == "master" else f"{member.name} is to lead and does not"
+        return "" if member.role == "master" else f"{member.name} should be the primary but is not"
     if member.role == "master":
-        return f"{member.name} leads too, and follows nobody"
+        return f"{member.name} is a second primary instead of a replica"
     if member.primary != leader:
-        return f"{member.name} follows {reading.named(member.primary)}, not {reading.named(leader) or 'a primary'}"
+        return (
+            f"{member.name} replicates from {reading.named(member.primary)}, not {reading.named(leader) or 'a primary'}"
+        )
     if not member.linked:
-        return f"{member.name} has no link to {reading.named(leader)}"
-    trailing = lag(reading, member)
-    return f"{member.name} trails by {trailing} bytes, and {behind} is the limit" if trailing > behind else ""
+        return f"{member.name} has no replication link to {reading.named(leader)}"
+    lag_bytes = lag(reading, member)
+    return f"{member.name} lags by {lag_bytes} bytes (limit: {behind})" if lag_bytes > behind else ""
 
 
 def read(members: Mapping[str, str], sentinels: Mapping[str, str], cluster: str, access: Access) -> Reading:
-    """Ask all members and all Sentinels, given by name with their addresses."""
+    """Query all members and Sentinels. Both arguments map names to addresses."""
     return Reading(
         {name: ask_member(name, address, access) for name, address in members.items()},
         {name: ask_sentinel(name, address, cluster, access) for name, address in sentinels.items()},
     )
 
 
-def access(given: Mapping[str, Any], timeout: float = 5) -> Access:
-    """How the options of a module say that members are asked."""
-    return Access(given["ca"], given["user"], given["passwords"], timeout)
+def access(params: Mapping[str, Any], timeout: float = 5) -> Access:
+    """Build the connection settings from module parameters."""
+    return Access(params["ca"], params["user"], params["passwords"], timeout)
 
 
-def look(given: Mapping[str, Any]) -> Reading:
-    """Ask all members and Sentinels that the options of a module name."""
-    return read(given["members"], given["sentinels"], given["cluster"], access(given, 3))
+def look(params: Mapping[str, Any]) -> Reading:
+    """Query all members and Sentinels listed in the module parameters."""
+    return read(params["members"], params["sentinels"], params["cluster"], access(params, 3))
 
 
 def ask_member(name: str, address: str, access: Access) -> Member:
-    """Ask one member."""
+    """Query one member."""
     try:
         with access.client(address) as client:
             facts = info(client.call("INFO"))
@@ -189,22 +197,22 @@ def ask_member(name: str, address: str, access: Access) -> Member:
 
 
 def member(name: str, address: str, facts: Mapping[str, str]) -> Member:
-    """Make a member of what INFO said."""
+    """Build a member from its INFO fields."""
     role = facts.get("role", "")
-    replica = role == "slave"
+    is_replica = role == "slave"
     attached = []
     for key, value in facts.items():
         if re.fullmatch(r"slave\d+", key):
-            said = dict(part.split("=", 1) for part in value.split(",") if "=" in part)
-            if said.get("state") == "online":
-                attached.append(join(said["ip"], said["port"]))
+            fields = dict(part.split("=", 1) for part in value.split(",") if "=" in part)
+            if fields.get("state") == "online":
+                attached.append(join(fields["ip"], fields["port"]))
     return Member(
         name,
         address,
         role=role,
-        primary=join(facts.get("master_host", ""), facts.get("master_port", "")) if replica else "",
+        primary=join(facts.get("master_host", ""), facts.get("master_port", "")) if is_replica else "",
         linked=facts.get("master_link_status") == "up",
-        offset=int(facts.get("slave_repl_offset" if replica else "master_repl_offset", 0)),
+        offset=int(facts.get("slave_repl_offset" if is_replica else "master_repl_offset", 0)),
         attached=tuple(attached),
         run_id=facts.get("run_id", ""),
         priority=int(facts.get("slave_priority", 100)),
@@ -214,25 +222,25 @@ def member(name: str, address: str, facts: Mapping[str, str]) -> Member:
 
 
 def ask_sentinel(name: str, address: str, cluster: str, access: Access) -> Sentinel:
-    """Ask one Sentinel for the cluster."""
-    asked = [("SENTINEL", word, cluster) for word in ("MASTER", "REPLICAS", "CKQUORUM")]
+    """Query one Sentinel about the cluster."""
+    commands = [("SENTINEL", word, cluster) for word in ("MASTER", "REPLICAS", "CKQUORUM")]
     try:
         with access.client(address) as client:
-            said, replicas, usable = client.pipeline(asked)
+            master_reply, replicas, quorum_reply = client.pipeline(commands)
     except Failed as error:
         return Sentinel(name, address, error=str(error))
-    if isinstance(said, Error):
-        return Sentinel(name, address, error=said.text)
-    facts = pairs(said)
-    known = [pairs(entry) for entry in replicas] if isinstance(replicas, list) else []
+    if isinstance(master_reply, Error):
+        return Sentinel(name, address, error=master_reply.text)
+    facts = pairs(master_reply)
+    replica_entries = [pairs(entry) for entry in replicas] if isinstance(replicas, list) else []
     return Sentinel(
         name,
         address,
         primary=join(facts["ip"], facts["port"]),
         epoch=int(facts.get("config-epoch", 0)),
         others=int(facts.get("num-other-sentinels", 0)),
-        replicas=tuple(sorted(join(entry["ip"], entry["port"]) for entry in known)),
+        replicas=tuple(sorted(join(entry["ip"], entry["port"]) for entry in replica_entries)),
         quorum=int(facts.get("quorum", 0)),
         flags=facts.get("flags", ""),
-        unusable=usable.text if isinstance(usable, Error) else "",
+        unusable=quorum_reply.text if isinstance(quorum_reply, Error) else "",
     )

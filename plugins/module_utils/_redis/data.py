@@ -1,11 +1,10 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Data of Redis in the form that the next start reads: an append-only file, or a snapshot, and never both.
+"""Conversion of Redis data to the format that the next start loads: either an append-only file or an RDB snapshot.
 
-The role lays this file down on the members, where it runs before each start, as the user of the server: a host may die
-between a new setting and the moment when the running server has heard of it. So it needs nothing but the standard
-library.
+The role installs this file on the members, where it runs as the server's user before each start, because a host can
+crash after a setting is written but before the running server applies it. It must use only the standard library.
 """
 
 from __future__ import annotations
@@ -23,54 +22,54 @@ LEFT = f"{APPENDED}.left"
 
 
 def settings(file: Path = CONFIGURATION) -> dict[str, str]:
-    """What a file of settings and those that it includes say; the last word counts."""
-    found: dict[str, str] = {}
+    """Parse a configuration file and its includes. The last value of a directive wins."""
+    directives: dict[str, str] = {}
     for line in file.read_text(encoding="utf-8").splitlines():
         key, _, value = line.strip().partition(" ")
         if key == "include":
-            found.update(settings(Path(value)))
+            directives.update(settings(Path(value)))
         elif key and not key.startswith("#"):
-            found[key.lower()] = value.strip().strip("\"'")
-    return found
+            directives[key.lower()] = value.strip().strip("\"'")
+    return directives
 
 
 def appends(told: Mapping[str, str]) -> bool:
-    """Whether a server with these settings keeps an append-only file, and so reads nothing else at its start."""
+    """Return whether these settings enable the append-only file, in which case the server loads nothing else."""
     return told.get("appendonly", "no").lower() == "yes"
 
 
 def lay(data: Path, told: Mapping[str, str]) -> None:
-    """Let a data directory have its data in the one form that a server with these settings reads, from its snapshot.
+    """Convert a data directory, from its snapshot, to the format that a server with these settings loads.
 
-    Raises ValueError when there are data, and none that would be read.
+    Raises ValueError if the directory has data that the server would not load.
     """
     name = told.get("appendfilename", "appendonly.aof")
-    snapshot, place = data / SNAPSHOT, data / APPENDED
-    manifest = place / f"{name}.manifest"
+    snapshot, aof_dir = data / SNAPSHOT, data / APPENDED
+    manifest = aof_dir / f"{name}.manifest"
     if appends(told) == manifest.exists():
         return
     if not snapshot.exists():
         if manifest.exists():
-            raise ValueError(f"{data} has an append-only file and no snapshot, which is what appendonly no reads")
+            raise ValueError(f"{data} has an append-only file but no snapshot, and appendonly no loads only a snapshot")
         return  # the first start
-    # What lies there ended when the setting changed. The server would go on with it, and add old writes to new data.
-    if place.exists():
+    # This AOF has been stale since the setting changed. The server would reuse it, mixing old writes with new data.
+    if aof_dir.exists():
         shutil.rmtree(data / LEFT, ignore_errors=True)
-        place.rename(data / LEFT)
+        aof_dir.rename(data / LEFT)
     if appends(told):
-        draft = data / f"{APPENDED}.new"
-        shutil.rmtree(draft, ignore_errors=True)
-        draft.mkdir(mode=0o700)
-        os.link(snapshot, draft / f"{name}.1.base.rdb")
-        (draft / manifest.name).write_text(f"file {name}.1.base.rdb seq 1 type b\n", encoding="utf-8")
-        draft.rename(place)
+        temporary = data / f"{APPENDED}.new"
+        shutil.rmtree(temporary, ignore_errors=True)
+        temporary.mkdir(mode=0o700)
+        os.link(snapshot, temporary / f"{name}.1.base.rdb")
+        (temporary / manifest.name).write_text(f"file {name}.1.base.rdb seq 1 type b\n", encoding="utf-8")
+        temporary.rename(aof_dir)
 
 
 def main() -> int:
-    """Before a start."""
-    told = settings()
+    """Prepare the data directory before the server starts."""
+    config = settings()
     try:
-        lay(Path(told["dir"]), told)
+        lay(Path(config["dir"]), config)
     except ValueError as error:
         print(error, file=sys.stderr)
         return 1

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The guard of Redis: one primary, replicas that have what it has, Sentinels that can choose another."""
+"""The Redis guard: it requires one primary, in-sync replicas, and enough Sentinels for a failover."""
 
 from __future__ import annotations
 
@@ -16,21 +16,21 @@ from ansible_collections.holdfast.platform.plugins.module_utils._redis import cl
 from ansible_collections.holdfast.platform.plugins.module_utils._redis.client import pairs, split
 from ansible_collections.holdfast.platform.plugins.module_utils._redis.cluster import Access, Member, Reading
 
-#: Milliseconds for which writes wait while the lead moves; they go on by themselves when it does not.
+#: Milliseconds for which writes are paused during a switchover. They resume automatically if it fails.
 PAUSE = 20000
-#: Seconds until every Sentinel knows a replica's new priority. They send INFO every 10 s.
+#: Seconds until every Sentinel has seen a replica's new priority. Sentinels send INFO every 10 s.
 REFRESH = 25
 
 
 @dataclass(frozen=True)
 class State:
-    """One look. limit: bytes of the replication stream by which a replica may trail."""
+    """The observed cluster state. limit: the maximum replication lag in bytes."""
 
     reading: Reading
     limit: int = cluster.BEHIND
 
     def _member(self, name: str) -> Member:
-        return self.reading.members.get(name, Member(name, "", error="nobody declared it"))
+        return self.reading.members.get(name, Member(name, "", error="not a declared member"))
 
     def _leader(self) -> str:
         try:
@@ -42,86 +42,90 @@ class State:
         return cluster.unfit(self.reading, member, self._leader(), self.limit)
 
     def down(self, name: str) -> bool:
-        """Tell whether the member's server gives no answer."""
+        """Return whether the member's server is unreachable."""
         return bool(self._member(name).error)
 
     def leads(self, name: str) -> bool:
-        """Tell whether the member is the primary."""
+        """Return whether the member is the primary."""
         member = self._member(name)
         return bool(member.address) and member.address == self._leader()
 
     def reasons(self, name: str) -> list[str]:
-        """Say why the member may not stop now."""
+        """Return the reasons why the member cannot be stopped now."""
         if self.down(name) or len(self.reading.members) == 1:
             return []
-        found = [] if self._leader() else ["no member is the one that leads"]
+        problems = [] if self._leader() else ["no member is the primary"]
         others = [member for _, member in sorted(self.reading.members.items()) if member.name != name]
-        found += [reason for member in others if (reason := self._unfit(member))]
-        found += self._sentinels(name)
+        problems += [reason for member in others if (reason := self._unfit(member))]
+        problems += self._sentinels(name)
         if self.leads(name) and not self.successor(name):
-            found.append(f"{name} leads, and no replica could take over")
-        return found
+            problems.append(f"{name} is the primary, and no replica can be promoted")
+        return problems
 
     def _sentinels(self, name: str) -> list[str]:
-        """Say why the Sentinels without the member's own could not choose a primary."""
+        """Return the reasons why the other members' Sentinels could not elect a primary."""
         sentinels = self.reading.sentinels
-        told = cluster.claimed(self.reading)
-        found, left = [], 0
+        reported = cluster.claimed(self.reading)
+        problems, remaining = [], 0
         for sentinel in sentinels.values():
             if sentinel.name == name:
                 continue
             if sentinel.error:
-                found.append(f"the Sentinel of {sentinel.name} is down: {sentinel.error}")
-            elif sentinel.primary != told:
-                found.append(
-                    f"the Sentinel of {sentinel.name} calls {self.reading.named(sentinel.primary)} the primary"
+                problems.append(f"the Sentinel of {sentinel.name} is down: {sentinel.error}")
+            elif sentinel.primary != reported:
+                problems.append(
+                    f"the Sentinel of {sentinel.name} reports {self.reading.named(sentinel.primary)} as the primary"
                 )
             elif "failover" in sentinel.flags:
-                found.append("a failover is under way")
+                problems.append("a failover is in progress")
             else:
-                left += 1
+                remaining += 1
         quorum = len(sentinels) // 2 + 1
-        if left < quorum:
-            found.append(f"{left} of {len(sentinels)} Sentinels would be left, and {quorum} have to agree on a primary")
-        return found
+        if remaining < quorum:
+            problems.append(
+                f"{remaining} of {len(sentinels)} Sentinels would remain, but electing a primary requires {quorum}"
+            )
+        return problems
 
     def successor(self, name: str) -> str:
-        """Name the replica that the Sentinels will take: of those that are in sync and may lead, the one with the
-        lowest priority, then with the smallest run id.
+        """Return the replica that the Sentinels will promote.
 
-        Writes wait while the lead moves, so all have the same offset (https://redis.io/docs/latest/operate/oss_and_stack/
-        management/sentinel/, Replica selection and priority).
+        Among the eligible in-sync replicas, the lowest priority wins, then the smallest run ID. Writes are paused
+        during a switchover, so all have the same offset. See "Replica selection and priority" in
+        https://redis.io/docs/latest/operate/oss_and_stack/management/sentinel/.
         """
-        fit = [member for member in self._eligible(name) if not self._unfit(member)]
-        return min(fit, key=lambda member: (member.priority, member.run_id)).name if fit else ""
+        candidates = [member for member in self._eligible(name) if not self._unfit(member)]
+        return min(candidates, key=lambda member: (member.priority, member.run_id)).name if candidates else ""
 
     def _eligible(self, name: str) -> list[Member]:
-        """The members that may lead instead of this one."""
+        """Return the other members that are eligible for promotion."""
         return [member for _, member in sorted(self.reading.members.items()) if member.name != name and member.priority]
 
     def trailing(self, name: str) -> list[str]:
-        """Say which replicas lack something of what the member has: the Sentinels may choose any that may lead, and
-        judge by what they heard some seconds ago."""
+        """Describe the replicas that have not caught up with the member.
+
+        The Sentinels can promote any eligible replica, and their information is several seconds old.
+        """
         return [
-            reason or f"{member.name} trails by {behind} bytes"
+            reason or f"{member.name} lags by {lag_bytes} bytes"
             for member in self._eligible(name)
-            if (reason := self._unfit(member)) or (behind := cluster.lag(self.reading, member))
+            if (reason := self._unfit(member)) or (lag_bytes := cluster.lag(self.reading, member))
         ]
 
     def missing(self, name: str, before: State) -> list[str]:  # noqa: ARG002 - the interface
-        """Say what the member still lacks."""
+        """Return the reasons why the member has not recovered yet."""
         leader = self._leader()
         if not leader:
-            return ["no member is the one that leads"]
-        found = [reason for reason in [self._unfit(self._member(name))] if reason]
+            return ["no member is the primary"]
+        problems = [reason for reason in [self._unfit(self._member(name))] if reason]
         sentinel = self.reading.sentinels.get(name)
         if sentinel and sentinel.error:
-            found.append(f"the Sentinel of {name} is down: {sentinel.error}")
-        return found
+            problems.append(f"the Sentinel of {name} is down: {sentinel.error}")
+        return problems
 
 
 class Adapter:
-    """Reaches every server and every Sentinel, given by name with their addresses."""
+    """The guard's access to all servers and Sentinels, each mapped from its name to its address."""
 
     units = frozenset(("redis-server.service",))
     leaders = False
@@ -136,19 +140,19 @@ class Adapter:
         limit: int = cluster.BEHIND,
         clock: Clock = REAL,
     ) -> None:
-        """Keep how to reach them; name: the cluster's."""
+        """Store the connection settings. name: the cluster name."""
         self.members, self.sentinels, self.name = dict(members), dict(sentinels), name
         self.access, self.limit, self.clock = access, limit, clock
 
     def load(self) -> State:
-        """Ask all."""
+        """Query all servers and Sentinels."""
         return State(cluster.read(self.members, self.sentinels, self.name, self.access), self.limit)
 
     def hand_over(self, name: str, successor: str) -> None:  # noqa: ARG002 - the Sentinels choose
-        """Let writes wait until all replicas have all, ask the Sentinels for another primary, and follow that one.
+        """Pause writes until all replicas catch up, request a Sentinel failover, then demote the old primary.
 
-        What the primary acknowledged while it is replaced would be lost otherwise. Writes that wait are refused, by a
-        replica, and their clients find the new primary.
+        Without the pause, writes acknowledged during the switchover would be lost. The old primary rejects the paused
+        writes once it is a replica, and their clients discover the new primary.
         """
         with self.access.client(self.members[name]) as leader:
             leader.call("CLIENT", "PAUSE", PAUSE, "WRITE")
@@ -156,7 +160,7 @@ class Adapter:
                 self._insist(lambda: self._trailing(name), PAUSE / 4000)
                 self._ask()
                 self._insist(lambda: self._leading(name), PAUSE / 1000 * 0.6)
-                # The Sentinels' own connection to this server waits, too, so they could not tell it.
+                # The pause also blocks the Sentinels' connection to this server, so they cannot reconfigure it.
                 leader.call("REPLICAOF", *split(self._claimed()))
             finally:
                 with contextlib.suppress(Failed):
@@ -164,12 +168,14 @@ class Adapter:
 
     @contextlib.contextmanager
     def preferring(self, name: str) -> Iterator[None]:
-        """Give a replica the best priority for a while: SENTINEL FAILOVER takes no target. Raises Failed."""
+        """Temporarily give a replica the best priority, because SENTINEL FAILOVER takes no target. Raises Failed."""
         state = self.load()
         priority = state.reading.members[name].priority
-        rivals = [one.priority for one in state.reading.members.values() if one.name != name and one.role == "slave"]
-        if not priority or 1 in rivals:
-            raise Failed(f"replica-priority keeps the Sentinels from electing {name}")
+        other_priorities = [
+            entry.priority for entry in state.reading.members.values() if entry.name != name and entry.role == "slave"
+        ]
+        if not priority or 1 in other_priorities:
+            raise Failed(f"replica-priority prevents the Sentinels from electing {name}")
         self._prioritize(name, 1)
         try:
             self._insist(lambda: self._unaware(name), REFRESH)
@@ -180,59 +186,59 @@ class Adapter:
     def _prioritize(self, name: str, priority: int) -> None:
         with self.access.client(self.members[name]) as client:
             client.call("CONFIG", "SET", "replica-priority", priority)
-            client.call("CONFIG", "REWRITE")  # a promotion writes the file as well
+            client.call("CONFIG", "REWRITE")  # a promotion also rewrites the file
 
     def _unaware(self, name: str) -> str:
         for sentinel, address in self.sentinels.items():
             with self.access.client(address) as client:
                 replicas = [pairs(entry) for entry in client.call("SENTINEL", "REPLICAS", self.name)]
-            known = {cluster.join(one["ip"], one["port"]): str(one["slave-priority"]) for one in replicas}
-            if known.get(self.members[name]) != "1":
+            priorities = {cluster.join(one["ip"], one["port"]): str(one["slave-priority"]) for one in replicas}
+            if priorities.get(self.members[name]) != "1":
                 return f"the Sentinel of {sentinel} has not seen the new priority of {name}"
         return ""
 
-    def _insist(self, look: Callable[[], str], seconds: float) -> None:
-        reason = until(look, seconds, 0.1, self.clock)
+    def _insist(self, check: Callable[[], str], seconds: float) -> None:
+        reason = until(check, seconds, 0.1, self.clock)
         if reason:
             raise Failed(reason)
 
     def _trailing(self, name: str) -> str:
-        trailing = self.load().trailing(name)
-        return f"{name} goes on leading: while writes wait, {' and '.join(trailing)}" if trailing else ""
+        lagging = self.load().trailing(name)
+        return f"{name} remains the primary: with writes paused, {' and '.join(lagging)}" if lagging else ""
 
     def _claimed(self) -> str:
         return cluster.claimed(cluster.read({}, self.sentinels, self.name, self.access))
 
     def _leading(self, name: str) -> str:
-        leads = self._claimed() in ("", self.members[name])
-        return f"the Sentinels did not replace {name}; see their journal" if leads else ""
+        unchanged = self._claimed() in ("", self.members[name])
+        return f"the Sentinels did not fail over from {name}; check their journal" if unchanged else ""
 
     def _ask(self) -> None:
-        """Ask the Sentinels, one after the other, until one begins. Raises Failed with what they said."""
-        said = []
+        """Request a failover from each Sentinel until one accepts. Raises Failed with their errors."""
+        errors = []
         for address in self.sentinels.values():
             try:
                 with self.access.client(address) as sentinel:
                     sentinel.call("SENTINEL", "FAILOVER", self.name)
             except Failed as error:
-                said.append(str(error))
+                errors.append(str(error))
             else:
                 return
-        raise Failed(f"no Sentinel begins a failover: {'; '.join(said)}")
+        raise Failed(f"no Sentinel started a failover: {'; '.join(errors)}")
 
 
-def made(given: Mapping[str, Any]) -> Adapter:
-    """Make it out of the option `guard`."""
-    return Adapter(given["members"], given["sentinels"], given["cluster"], _access(given), limit=given["lag"])
+def made(params: Mapping[str, Any]) -> Adapter:
+    """Create the Sentinel adapter from the `guard` option."""
+    return Adapter(params["members"], params["sentinels"], params["cluster"], _access(params), limit=params["lag"])
 
 
-def made_of_shards(given: Mapping[str, Any]) -> shards_guard.Adapter:
-    """Make the one of a Redis Cluster."""
-    return shards_guard.Adapter(given["members"], given["zones"], _access(given), limit=given["lag"])
+def made_of_shards(params: Mapping[str, Any]) -> shards_guard.Adapter:
+    """Create the Redis Cluster adapter from the `guard` option."""
+    return shards_guard.Adapter(params["members"], params["zones"], _access(params), limit=params["lag"])
 
 
-def _access(given: Mapping[str, Any]) -> Access:
-    return Access(given["access"]["ca"], given["access"]["user"], [given["access"]["password"]], 3)
+def _access(params: Mapping[str, Any]) -> Access:
+    return Access(params["access"]["ca"], params["access"]["user"], [params["access"]["password"]], 3)
 
 
 GUARDS = {"redis": made, "redis_shards": made_of_shards}

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Is a Redis cluster as it should be? `judge` decides from one reading, `probe` writes and reads as a client would."""
+"""Health checks for Redis with Sentinel: `find_problems` evaluates its state, and `probe` acts as a client."""
 
 from __future__ import annotations
 
@@ -13,32 +13,32 @@ from ansible_collections.holdfast.platform.plugins.module_utils._redis import cl
 from ansible_collections.holdfast.platform.plugins.module_utils._redis.client import Client, Error
 from ansible_collections.holdfast.platform.plugins.module_utils._redis.cluster import Access, Reading
 
-#: Seconds after which what a check has written is gone.
+#: TTL of the probe key, in seconds.
 LIFE = 60
-#: Milliseconds in which replicas have to have it.
+#: Milliseconds to wait for the probe key to replicate.
 REPLICATED = 5000
-#: What INFO says when the last write of the kind went well.
+#: The INFO fields that report the status of the last write to disk, and what each one covers.
 WRITTEN = {
     "aof_last_write_status": "its append-only file",
-    "aof_last_bgrewrite_status": "a rewrite of its append-only file",
+    "aof_last_bgrewrite_status": "its rewritten append-only file",
     "rdb_last_bgsave_status": "a snapshot",
 }
 
 
 def judge(reading: Reading) -> list[str]:
-    """What is wrong, in words with the names of members; empty when nothing is."""
+    """Return the cluster's problems as messages that name the affected members."""
     try:
         leader = cluster.primary(reading)
     except Failed as error:
         return [str(error)]
-    problems = [] if leader else ["no member is the one that leads"]
+    problems = [] if leader else ["no member is the primary"]
     for member in reading.members.values():
         reason = cluster.unfit(reading, member, leader)
         if reason:
             problems.append(reason)
         problems += [
-            f"{member.name} could not write {what}: {member.facts[key]}"
-            for key, what in WRITTEN.items()
+            f"{member.name} could not write {label}: {member.facts[key]}"
+            for key, label in WRITTEN.items()
             if member.facts.get(key, "ok") != "ok"
         ]
     declared = {member.address for member in reading.members.values()}
@@ -46,36 +46,38 @@ def judge(reading: Reading) -> list[str]:
         problems += [f"the Sentinel of {sentinel.name} {reason}" for reason in _watching(reading, sentinel, declared)]
     for member in reading.members.values():
         if member.address == leader:
-            strange = sorted(set(member.attached) - declared)
-            problems += [f"{other} follows {member.name}, and nobody declared it" for other in strange]
+            undeclared = sorted(set(member.attached) - declared)
+            problems += [f"{other} replicates from {member.name} but is not a declared member" for other in undeclared]
     return problems
 
 
 def _watching(reading: Reading, sentinel: cluster.Sentinel, declared: set[str]) -> list[str]:
-    """What is wrong with one Sentinel."""
+    """Return the problems of one Sentinel."""
     if sentinel.error:
-        return [f"gives no answer: {sentinel.error}"]
+        return [f"is not responding: {sentinel.error}"]
     problems = []
-    told = cluster.claimed(reading)
-    if sentinel.primary != told:
-        problems.append(f"calls {reading.named(sentinel.primary)} the primary, the others {reading.named(told)}")
+    reported = cluster.claimed(reading)
+    if sentinel.primary != reported:
+        problems.append(
+            f"reports {reading.named(sentinel.primary)} as the primary, but the others report {reading.named(reported)}"
+        )
     if sentinel.flags != "master":
-        problems.append(f"sees the primary as {sentinel.flags}")
+        problems.append(f"reports the primary's flags as {sentinel.flags}")
     if sentinel.others != len(reading.sentinels) - 1:
         problems.append(
-            f"knows {sentinel.others} others, and {len(reading.sentinels) - 1} are declared; one that is gone for good "
-            "is forgotten by `holdfast remove`"
+            f"lists {sentinel.others} other Sentinels, but {len(reading.sentinels) - 1} are declared; run "
+            "`holdfast remove` for a member that is permanently gone"
         )
     if sentinel.unusable:
-        problems.append(f"could not let another member lead: {sentinel.unusable}")
-    strange = sorted(set(sentinel.replicas) - declared)
-    if strange:
-        problems.append(f"watches {', '.join(strange)}, which nobody declared; `holdfast remove` lets it forget")
+        problems.append(f"would be unable to fail over: {sentinel.unusable}")
+    undeclared = sorted(set(sentinel.replicas) - declared)
+    if undeclared:
+        problems.append(f"monitors undeclared replicas: {', '.join(undeclared)}; remove them with `holdfast remove`")
     return problems
 
 
 def discover(sentinels: Mapping[str, str], name: str, access: Access) -> str:
-    """The primary's address, as a client learns it: from the first Sentinel that answers. Raises Failed."""
+    """Get the primary's address from the first Sentinel that responds, as a client does. Raises Failed."""
     reasons = []
     for address in sentinels.values():
         try:
@@ -84,47 +86,47 @@ def discover(sentinels: Mapping[str, str], name: str, access: Access) -> str:
                 return cluster.join(host, port)
         except (Failed, TypeError) as error:
             reasons.append(str(error))
-    raise Failed(f"no Sentinel names the primary: {'; '.join(reasons)}")
+    raise Failed(f"no Sentinel reports a primary: {'; '.join(reasons)}")
 
 
 def probe(reading: Reading, name: str, address: str, access: Access) -> list[str]:
-    """Write a key at the primary's address, and read it there and at all replicas; what went wrong.
+    """Write a key on the primary, read it from every member, and return the problems.
 
-    name: who asks, for the key's name.
+    name: the member that runs the probe, used in the key name.
     """
     key, value = f"holdfast:verify:{name}", f"{time.time():.6f}"
     replicas = [member for member in reading.members.values() if member.address != address]
     try:
         with access.client(address) as client:
             client.call("SET", key, value, "EX", LIFE)
-            reached = client.call("WAIT", len(replicas), REPLICATED)
+            acknowledged = client.call("WAIT", len(replicas), REPLICATED)
     except Failed as error:
         return [f"a write through the Sentinels failed: {error}"]
     problems = []
-    if reached < len(replicas):
-        problems.append(f"a write reached {reached} of {len(replicas)} replicas in {REPLICATED / 1000:g} s")
+    if acknowledged < len(replicas):
+        problems.append(f"a write reached {acknowledged} of {len(replicas)} replicas in {REPLICATED / 1000:g} s")
     for member in reading.members.values():
         try:
             with access.client(member.address) as client:
-                found = client.call("GET", key)
+                actual = client.call("GET", key)
         except Failed as error:
             problems.append(f"{member.name}: {error}")
             continue
-        if found != value:
-            problems.append(f"{member.name} does not have what was written at {reading.named(address)}")
+        if actual != value:
+            problems.append(f"{member.name} is missing the value written to {reading.named(address)}")
     return problems
 
 
 def strangers(addresses: Mapping[str, str], access: Access) -> list[str]:
-    """Programs that answer somebody who gives no password; addresses by what they are."""
-    found = []
-    for what, address in addresses.items():
+    """Report the servers and Sentinels that accept unauthenticated clients. addresses: by description."""
+    problems = []
+    for label, address in addresses.items():
         client = access.client(address)
         try:
-            with Client(client.server, "", ()) as stranger:
-                reply = stranger.unauthenticated("PING")
+            with Client(client.server, "", ()) as anonymous:
+                reply = anonymous.unauthenticated("PING")
         except Failed:
             continue
         if not isinstance(reply, Error):
-            found.append(f"{what} answers clients without a password")
-    return found
+            problems.append(f"{label} accepts clients without a password")
+    return problems

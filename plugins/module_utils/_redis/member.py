@@ -1,10 +1,10 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""How a host becomes a member of a Redis cluster: what it is, and the files that Redis and its Sentinel begin with.
+"""Joining a Redis cluster: a host's membership status, and the initial files of Redis and Sentinel.
 
-Both programs rewrite their own file, so each is written once. What a run decides stands in files of the bundle, which
-are read after it and so have the last word.
+Redis and Sentinel each rewrite their own configuration file, so it is written only once. Managed settings are in the
+bundle's files, which are read later and take precedence.
 """
 
 from __future__ import annotations
@@ -31,14 +31,14 @@ from ansible_collections.holdfast.platform.plugins.module_utils._redis.client im
 )
 from ansible_collections.holdfast.platform.plugins.module_utils._redis.cluster import Access, Reading
 
-MEMBER = "member"  # has data, and is what they say
-JOINABLE = "joinable"  # has no data, and a live primary is there
-UNFORMED = "unformed"  # has no data, and no member answers
+MEMBER = "member"  # has data, which determines its role
+JOINABLE = "joinable"  # has no data, and there is a live primary
+UNFORMED = "unformed"  # has no data, and no member responds
 
 _TEXT: dict[str, Any] = {"type": "str", "required": True}
 _PATH: dict[str, Any] = {"type": "path", "required": True}
 _WORDS: dict[str, Any] = {"type": "list", "elements": "str", "default": []}
-#: Options of every module that keeps a member; the fragment `redis.member` documents them.
+#: Options of every module that manages a member, documented in the `redis.member` doc fragment.
 OPTIONS: dict[str, Any] = {
     **cluster.OPTIONS,
     "name": _TEXT,
@@ -70,64 +70,67 @@ OPTIONS: dict[str, Any] = {
     },
 }
 
-#: Seconds that a server may take to write all of its data.
+#: Seconds that a server may take to write all of its data to disk.
 WRITTEN = 1800
 
 SERVER, SENTINEL, USERS = "server.conf", "sentinel.conf", "users.acl"
-#: The first start has been allowed and has not succeeded yet. Without it a server without data does not start.
+#: Marks a first start that is allowed but has not succeeded yet. A server without data does not start without it.
 FIRST_START = "first-start"
 
 
 def standing(reading: Reading, name: str, *, has_data: bool) -> str:
-    """Where the host stands: MEMBER, JOINABLE or UNFORMED. Raises Failed when it has to wait for others."""
+    """Return the host's status: MEMBER, JOINABLE or UNFORMED. Raises Failed if it must wait for a primary."""
     if has_data:
         return MEMBER
     if cluster.primary(reading):
         return JOINABLE
-    living = [other.name for other in reading.members.values() if not other.error and other.name != name]
-    if living:
-        told = reading.named(cluster.claimed(reading)) or "nobody"
+    reachable = [other.name for other in reading.members.values() if not other.error and other.name != name]
+    if reachable:
+        reported = reading.named(cluster.claimed(reading)) or "none"
         raise Failed(
-            f"{name} is empty, {', '.join(living)} answers, and there is no primary to follow (the Sentinels say: "
-            f"{told}). Wait until one of them leads, then run again"
+            f"{name} has no data and cannot join: {', '.join(reachable)} responded, but there is no primary (the "
+            f"Sentinels report: {reported}). Wait until a member becomes the primary, then rerun"
         )
     return UNFORMED
 
 
 def shard_standing(*, has_data: bool, answered: bool) -> str:
-    """The same where there are shards. answered: whether any member does."""
+    """Return the host's status in a Redis Cluster. answered: whether any member responded."""
     return MEMBER if has_data else JOINABLE if answered else UNFORMED
 
 
 def candidate(reading: Reading, watched: str = "") -> str:
-    """Who leads a cluster whose members begin anew: the one that a Sentinel names already, or the first.
+    """Return the primary of a new or restored cluster: the one that a Sentinel already reports, or the first member.
 
-    watched: whom this host's Sentinel watches by its file, for when none of them runs.
+    watched: the primary in this host's Sentinel file, used when no Sentinel is running.
     """
-    told = cluster.claimed(reading) or watched
+    reported = cluster.claimed(reading) or watched
     addresses = [member.address for _, member in sorted(reading.members.items())]
-    return told if told in addresses else addresses[0]
+    return reported if reported in addresses else addresses[0]
 
 
 def watched(file: Path, name: str) -> str:
-    """The address of the primary by a Sentinel's file; empty when there is none."""
+    """Return the primary's address from a Sentinel's configuration file, or an empty string."""
     try:
         text = file.read_text(encoding="utf-8")
     except OSError:
         return ""
-    found = re.search(rf"^sentinel monitor {re.escape(name)} (\S+) (\d+) ", text, re.MULTILINE)
-    return cluster.join(found[1], found[2]) if found else ""
+    match = re.search(rf"^sentinel monitor {re.escape(name)} (\S+) (\d+) ", text, re.MULTILINE)
+    return cluster.join(match[1], match[2]) if match else ""
 
 
 def has_data(data: Path) -> bool:
-    """Whether the server has ever written there."""
+    """Return whether the server has ever written to this directory."""
     return any((data / name).exists() for name in ("appendonlydir", "dump.rdb"))
 
 
 @dataclass(frozen=True)
 class Watch:
-    """How a Sentinel watches: the cluster's name, this member's name, how many have to agree, times in milliseconds,
-    and the users with which it enters the servers and the other Sentinels."""
+    """The monitoring settings of a Sentinel.
+
+    name: this member's name. Times are in milliseconds. user, password: its credentials for the servers and the other
+    Sentinels.
+    """
 
     cluster: str
     name: str
@@ -139,7 +142,7 @@ class Watch:
 
     @property
     def settings(self) -> dict[str, str]:
-        """What SENTINEL SET takes."""
+        """The options for SENTINEL SET."""
         return {
             "quorum": str(self.quorum),
             "down-after-milliseconds": str(self.down_after),
@@ -151,29 +154,29 @@ class Watch:
 
     @property
     def own(self) -> dict[str, str]:
-        """What SENTINEL CONFIG SET takes."""
+        """The options for SENTINEL CONFIG SET."""
         return {"sentinel-user": self.user, "sentinel-pass": self.password}
 
     @property
     def identity(self) -> str:
-        """The same for ever: a Sentinel that lost its file comes back as who it was, and is not counted twice."""
-        return hashlib.sha1(f"{self.cluster} {self.name}".encode()).hexdigest()  # noqa: S324 - a name, not a proof
+        """A stable ID, so that a Sentinel that lost its file rejoins with the same ID and is not counted twice."""
+        return hashlib.sha1(f"{self.cluster} {self.name}".encode()).hexdigest()  # noqa: S324 - not used for security
 
 
 def watch(given: Mapping[str, Any]) -> Watch:
-    """How the options of a module say that this host's Sentinel watches."""
+    """Build this host's Sentinel settings from module parameters."""
     return Watch(given["cluster"], given["name"], **given["watch"])
 
 
 def server_file(primary: str, own: str) -> str:
-    """What a server begins with. primary, own: addresses."""
+    """Render a server's initial configuration. primary, own: the addresses of the primary and of this member."""
     text = "# Redis writes this file itself. What a run of the site decides is in /etc/redis, and is read after it.\n"
     host, port = split(primary)
     return text if primary == own else f"{text}replicaof {host} {port}\n"
 
 
 def sentinel_file(watch: Watch, primary: str) -> str:
-    """What a Sentinel begins with."""
+    """Render a Sentinel's initial configuration."""
     host, port = split(primary)
     lines = [
         "# The Sentinel writes this file itself. What a run of the site decides is set through its interface.",
@@ -186,21 +189,21 @@ def sentinel_file(watch: Watch, primary: str) -> str:
 
 
 def kept(text: str, watch: Watch) -> dict[str, str]:
-    """The settings that a Sentinel's own file has, of those that it does not tell: its users and passwords."""
-    found: dict[str, str] = {}
+    """Read the users and passwords from a Sentinel's configuration file, because it does not report them."""
+    options: dict[str, str] = {}
     for line in text.splitlines():
         words = shlex.split(line, comments=True) if line.startswith("sentinel ") else []
         if len(words) == 4 and words[2] == watch.cluster:
-            found[words[1]] = words[3]
+            options[words[1]] = words[3]
         elif len(words) == 3:
-            found[words[1]] = words[2]
-    return {key: found.get(key, "") for key in ("auth-user", "auth-pass", "sentinel-user", "sentinel-pass")}
+            options[words[1]] = words[2]
+    return {key: options.get(key, "") for key in ("auth-user", "auth-pass", "sentinel-user", "sentinel-pass")}
 
 
 def answers(access: Access, address: str, *, runs: bool) -> str:
-    """Whether a program of this host is `down`, or lets us in: `no` when it knows none of the passwords, else `yes`.
+    """Return `down` if the local server or Sentinel is stopped, `no` if it rejects every password, otherwise `yes`.
 
-    One that runs and does not answer is busy: its files are its own.
+    A running process that does not respond is busy, and its files must not be overwritten.
     """
     if not runs:
         return "down"
@@ -215,13 +218,15 @@ def answers(access: Access, address: str, *, runs: bool) -> str:
 
 
 def keep(access: Access, address: str, told: Mapping[str, str]) -> bool:
-    """Let a running server write its data in the form that its next start reads, before anything restarts it; whether
-    it did not do so already. told: the settings of that start. Raises Failed."""
+    """Make a running server persist its data in the format that its next start loads, before any restart.
+
+    told: the settings of that start. Returns whether the format changed. Raises Failed.
+    """
     try:
         with access.client(address) as client:
             return _keep(client, appends=data.appends(told))
     except Unreachable:
-        return False  # who is too busy to answer has the form laid by the next start, from the last snapshot
+        return False  # the server is too busy to respond; the next start converts its last snapshot
 
 
 def _keep(client: Client, *, appends: bool) -> bool:
@@ -230,30 +235,33 @@ def _keep(client: Client, *, appends: bool) -> bool:
     if changes and appends:
         client.call("CONFIG", "SET", "appendonly", "yes")
     elif changes:
-        client.pipeline([("BGSAVE", "SCHEDULE")])  # refused while a snapshot is being written, which is as good
+        client.pipeline([("BGSAVE", "SCHEDULE")])  # rejected if a snapshot is already in progress, which is fine
 
-    def lacks() -> str:
-        now = info(client.call("INFO", "persistence"))
-        if now.get("aof_rewrites_consecutive_failures") not in ("0", facts.get("aof_rewrites_consecutive_failures")):
-            raise Failed(f"redis {client.server} could not write its append-only file; its journal says why")
-        busy = now["aof_rewrite_in_progress"] != "0" or now["aof_rewrite_scheduled"] != "0"
+    def rewrite_problem() -> str:
+        current = info(client.call("INFO", "persistence"))
+        if current.get("aof_rewrites_consecutive_failures") not in (
+            "0",
+            facts.get("aof_rewrites_consecutive_failures"),
+        ):
+            raise Failed(f"redis {client.server} could not write its append-only file; check its journal")
+        busy = current["aof_rewrite_in_progress"] != "0" or current["aof_rewrite_scheduled"] != "0"
         return f"redis {client.server} has not written its append-only file after {WRITTEN} s" if busy else ""
 
-    first = changes or facts.get("aof_base_size") == "0"  # or a run was cut off that waited for it
-    reason = until(lacks, WRITTEN) if appends and first else ""
+    initial_rewrite = changes or facts.get("aof_base_size") == "0"  # or an earlier run was interrupted while waiting
+    reason = until(rewrite_problem, WRITTEN) if appends and initial_rewrite else ""
     if reason:
         raise Failed(reason)
     return changes
 
 
 def put(path: Path, text: str, owner: str) -> None:
-    """Write a file that its owner alone can read, as a whole. Raises Failed."""
+    """Atomically write a file that only its owner can read. Raises Failed."""
     try:
         make_directory(path.parent, owner)
         with as_owner(path.parent):
             durable.write(path, text, 0o600)
     except (OSError, KeyError) as error:
-        raise Failed(f"{path}: can't be written: {error}") from error
+        raise Failed(f"{path}: cannot be written: {error}") from error
 
 
 def seeds(
@@ -268,57 +276,59 @@ def seeds(
     states: Mapping[str, str],
     primary: str = "",
 ) -> dict[Path, str]:
-    """The files that are to be written, with their content.
+    """Return the files to write, with their content.
 
-    where: this host's standing. own: its address. texts, states: of `server` and `sentinel`, the text of the file of
-    users, and what `answers` said. primary: who leads a cluster that is formed now. Raises Failed when a Sentinel would
-    have to guess.
+    where: this host's membership status. own: its address. texts, states: the ACL file and the result of `login_state`
+    for `server` and `sentinel`. primary: the primary of a cluster that is being bootstrapped. Raises Failed if the
+    Sentinel needs a file and the primary is unknown.
     """
-    found: dict[Path, str] = {}
+    files: dict[Path, str] = {}
     if where == UNFORMED and not primary:
-        return found
+        return files
     leader = primary or cluster.primary(reading)
     if where != MEMBER or not (server / SERVER).exists():
-        found[server / SERVER] = server_file(leader or own, own)
-        found[server / FIRST_START] = ""
+        files[server / SERVER] = server_file(leader or own, own)
+        files[server / FIRST_START] = ""
     elif states["server"] == "down" and leader not in ("", own):
-        found[server / SERVER] = server_file(leader, own)  # it may have led, or followed, another one when it stopped
-    # Whom it watched before its cluster was formed anew, or restored, counts no more.
-    begins = where == UNFORMED and states["sentinel"] == "down"
+        files[server / SERVER] = server_file(leader, own)  # the primary may have changed while it was stopped
+    # After a bootstrap or restore, the primary that the Sentinel monitored before is obsolete.
+    reinitialize = where == UNFORMED and states["sentinel"] == "down"
     file = sentinel / SENTINEL
-    if not file.exists() or (begins and watched(file, watch.cluster) != leader):
+    if not file.exists() or (reinitialize and watched(file, watch.cluster) != leader):
         if not leader:
-            raise Failed(f"{watch.name}: its Sentinel has lost its file, and there is no primary to watch; run again")
-        found[file] = sentinel_file(watch, leader)
-    for part, place in (("server", server), ("sentinel", sentinel)):
-        # Only a program that does not run, or lets nobody in, gets this file: it writes it itself.
-        if states[part] != "yes" or not (place / USERS).exists():
-            found[place / USERS] = texts[part]
-    return found
+            raise Failed(
+                f"{watch.name}: its Sentinel configuration is missing, and there is no primary to monitor; rerun"
+            )
+        files[file] = sentinel_file(watch, leader)
+    for component, directory in (("server", server), ("sentinel", sentinel)):
+        # A running process maintains its own ACL file, so write it only if the process is down or rejects all logins.
+        if states[component] != "yes" or not (directory / USERS).exists():
+            files[directory / USERS] = texts[component]
+    return files
 
 
-def shard_seeds(where: str, server: Path, *, own: str, text: str, state: str, primary: str = "") -> dict[Path, str]:
-    """The files that are to be written for a member of shards: it starts alone, and whom it follows it is told then.
+def shard_seeds(status: str, server: Path, *, own: str, text: str, state: str, primary: str = "") -> dict[Path, str]:
+    """Return the files to write for a Redis Cluster node, which starts standalone and is assigned to a shard later.
 
-    text: of the file of users. state: what `answers` said. primary: empty until the cluster may be formed.
+    text: the ACL file. state: the result of `login_state`. primary: empty until the cluster can be bootstrapped.
     """
-    found: dict[Path, str] = {}
-    if where == UNFORMED and not primary:
-        return found
-    if where != MEMBER or not (server / SERVER).exists():
-        found[server / SERVER] = server_file(own, own)
-        found[server / FIRST_START] = ""
+    files: dict[Path, str] = {}
+    if status == UNFORMED and not primary:
+        return files
+    if status != MEMBER or not (server / SERVER).exists():
+        files[server / SERVER] = server_file(own, own)
+        files[server / FIRST_START] = ""
     if state != "yes" or not (server / USERS).exists():
-        found[server / USERS] = text
-    return found
+        files[server / USERS] = text
+    return files
 
 
 def write(files: Mapping[Path, str], owner: str) -> None:
-    """Write them, the server's own file last: without it the server does not start. Raises Failed."""
+    """Write the files. The server's configuration is last, because it cannot start without it. Raises Failed."""
     for path, text in sorted(files.items(), key=lambda item: item[0].name == SERVER):
         put(path, text, owner)
 
 
 def names(files: Sequence[Path]) -> list[str]:
-    """Paths for people."""
+    """Return the paths as sorted strings."""
     return sorted(str(path) for path in files)

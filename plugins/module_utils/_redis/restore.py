@@ -1,11 +1,11 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Bringing a Redis cluster back from a copy, and forgetting a member.
+"""Restoring a Redis cluster from a backup, and removing a member from the Sentinels.
 
-The primary of the restored cluster begins with the copy, in the form that its settings read. The others begin empty and
-follow it. Shards begin with a file besides that tells each member who is who: they are a new cluster, whose ids no
-member of the former one knows.
+The restored primary starts from the backup, in the format that its settings load. The other members start empty and
+replicate from it. Redis Cluster nodes also get a generated nodes.conf: they form a new cluster, with node IDs that are
+unknown to the previous one.
 """
 
 from __future__ import annotations
@@ -28,32 +28,35 @@ from ansible_collections.holdfast.platform.plugins.module_utils._redis.cluster i
 from ansible_collections.holdfast.platform.plugins.module_utils._redis.snapshot import gap
 
 NODES = "nodes.conf"
-#: Seconds in which a Sentinel has to find the others again; they tell of themselves every two, servers every ten.
+#: Seconds for a Sentinel to rediscover the cluster. It finds other Sentinels every 2 s, and replicas every 10 s.
 FOUND = 60
 
 
 @dataclass(frozen=True)
 class Plan:
-    """A member that is brought back: its data directory, and a word that tells this restore from others."""
+    """The restore of one member: its data directory, and a token that identifies this restore."""
 
     data: Path
     token: str
 
     @property
     def prepared(self) -> Path:
-        """Where the new data wait for the swap."""
+        """The staging directory that holds the restored data until the swap."""
         return self.data.with_name(f"{self.data.name}.restored")
 
     @property
     def aside(self) -> Path:
-        """Where the old data are kept."""
+        """The directory that keeps the previous data."""
         return self.data.with_name(f"{self.data.name}.before-{self.token}")
 
 
 @dataclass(frozen=True)
 class Place:
-    """What a member of restored shards begins as: its id and that of its shard, the shard's epoch, and the slots that
-    it leads with the file of their data, or the name of the primary that it follows."""
+    """A node's role in a restored Redis Cluster.
+
+    Every node has a node ID, a shard ID and the shard's epoch. A primary has slots and the backup file with their
+    data. A replica has the name of its primary.
+    """
 
     id: str
     shard: str
@@ -64,80 +67,83 @@ class Place:
 
 
 def layout(figures: Mapping[str, Any], zones: Mapping[str, str], replicas: int, token: str) -> dict[str, Place]:
-    """Who begins as what, by name, from what the copy's manifest says. Nothing of it depends on the former cluster.
+    """Assign a role to each member from the backup's manifest, independently of the previous cluster.
 
-    zones: of all members. token: a word that tells this restore from others. Raises Failed for a copy that these
-    members can't take.
+    zones: the zone of each member. token: identifies this restore. Raises Failed if the backup cannot be restored on
+    these members.
     """
-    copied: Sequence[Mapping[str, Any]] = figures.get("shards", ())
-    if not copied:
+    backup_shards: Sequence[Mapping[str, Any]] = figures.get("shards", ())
+    if not backup_shards:
         raise Failed(
-            "this copy is of one primary with Sentinels, and redis_topology is cluster; choose a copy of shards"
+            "this backup is from the sentinel topology, but redis_topology is cluster; choose a Redis Cluster backup"
         )
-    problem = gap([pair for shard in copied for pair in shard["slots"]])
+    problem = gap([pair for shard in backup_shards for pair in shard["slots"]])
     if problem:
-        raise Failed(f"this copy is not whole: {problem}")
-    wanted = len(copied) * (1 + replicas)
-    if len(zones) < wanted:
+        raise Failed(f"this backup is incomplete: {problem}")
+    required = len(backup_shards) * (1 + replicas)
+    if len(zones) < required:
         raise Failed(
-            f"this copy has {len(copied)} shards, which want {wanted} members (redis_cluster_replicas: {replicas}), "
-            f"and there are {len(zones)}; add members, or choose a copy with fewer shards"
+            f"this backup has {len(backup_shards)} shards, which require {required} members (redis_cluster_replicas: "
+            f"{replicas}), but there are {len(zones)}; add members, or choose a backup with fewer shards"
         )
 
-    def made(what: str) -> str:
-        """An id as Redis makes them, 160 bits that nobody else has."""
-        return hashlib.sha1(f"{token} {what}".encode()).hexdigest()  # noqa: S324 - a name, not a proof
+    def generate_id(what: str) -> str:
+        """Generate a unique 160-bit ID in the format that Redis uses."""
+        return hashlib.sha1(f"{token} {what}".encode()).hexdigest()  # noqa: S324 - not used for security
 
-    leading = shards.founders(zones, replicas, len(copied))
-    found = {}
-    for epoch, (name, shard) in enumerate(zip(leading, copied), 1):
+    primaries = shards.founders(zones, replicas, len(backup_shards))
+    roles = {}
+    for epoch, (name, shard) in enumerate(zip(primaries, backup_shards), 1):
         slots = tuple((pair[0], pair[1]) for pair in shard["slots"])
-        found[name] = Place(made(name), made(f"shard {epoch}"), epoch, slots, str(shard["file"]))
-    free = {name: zone for name, zone in zones.items() if name not in found}
-    pairs = shards.matched(free, {name: zones[name] for name in leading}, dict.fromkeys(leading, 0))
+        roles[name] = Place(generate_id(name), generate_id(f"shard {epoch}"), epoch, slots, str(shard["file"]))
+    unassigned = {name: zone for name, zone in zones.items() if name not in roles}
+    pairs = shards.matched(unassigned, {name: zones[name] for name in primaries}, dict.fromkeys(primaries, 0))
     for name, primary in pairs.items():
-        found[name] = Place(made(name), found[primary].shard, found[primary].epoch, primary=primary)
-    return found
+        roles[name] = Place(generate_id(name), roles[primary].shard, roles[primary].epoch, primary=primary)
+    return roles
 
 
-def knows_shards(said: str) -> bool:
-    """Whether this Redis writes down whose shard a node is (since 7.2), from `redis-server --version`. It takes a file
-    without that for an older one's, and then a primary does not count itself among the nodes of its shard."""
-    found = re.search(r"\bv=(\d+)\.(\d+)", said)
-    return found is None or (int(found[1]), int(found[2])) >= (7, 2)
+def knows_shards(output: str) -> bool:
+    """Return whether this Redis stores shard IDs in nodes.conf (7.2 and later), from `redis-server --version`.
+
+    These versions treat a file without shard IDs as an older format, and a primary then omits itself from its shard.
+    """
+    match = re.search(r"\bv=(\d+)\.(\d+)", output)
+    return match is None or (int(match[1]), int(match[2])) >= (7, 2)
 
 
 def nodes_file(
     places: Mapping[str, Place], own: str, addresses: Mapping[str, str], bus: int, *, with_shards: bool = True
 ) -> str:
-    """What a member begins with to know all others: the file that Redis keeps itself then (redis/src/cluster_legacy.c,
-    clusterLoadConfig). own: the member's name. bus: the port on which members talk. with_shards: see `knows_shards`.
+    """Render a member's initial nodes.conf, which Redis then maintains (redis/src/cluster_legacy.c, clusterLoadConfig).
+
+    own: the member's name. bus: the cluster bus port. with_shards: see `supports_shard_ids`.
     """
     lines = []
-    for name, place in sorted(places.items()):
+    for name, role in sorted(places.items()):
         host, port = split(addresses[name])
-        flags = ("myself," if name == own else "") + ("slave" if place.primary else "master")
-        primary = places[place.primary].id if place.primary else "-"
-        told = f",,shard-id={place.shard}" if with_shards else ""
-        slots = [f"{first}-{last}" if last > first else str(first) for first, last in place.slots]
-        words = [place.id, f"{host}:{port}@{bus}{told}", flags, primary, "0 0", str(place.epoch)]
+        flags = ("myself," if name == own else "") + ("slave" if role.primary else "master")
+        primary = places[role.primary].id if role.primary else "-"
+        shard_field = f",,shard-id={role.shard}" if with_shards else ""
+        slots = [f"{first}-{last}" if last > first else str(first) for first, last in role.slots]
+        words = [role.id, f"{host}:{port}@{bus}{shard_field}", flags, primary, "0 0", str(role.epoch)]
         lines.append(" ".join([*words, "connected", *slots]))
-    epoch = max(place.epoch for place in places.values())
+    epoch = max(role.epoch for role in places.values())
     return "\n".join([*lines, f"vars currentEpoch {epoch} lastVoteEpoch 0"]) + "\n"
 
 
 def immovable(plan: Plan) -> list[str]:
-    """Say why the old data can't be put aside."""
+    """Return the reasons why the previous data cannot be moved aside."""
     if plan.data.is_mount():
-        return [f"{plan.data} is a mount point, and can't be put aside; mount that disk at {plan.data.parent}"]
+        return [f"{plan.data} is a mount point and cannot be renamed; mount that disk at {plan.data.parent}"]
     return []
 
 
 def prepare(plan: Plan, snapshot: Path | None, owner: str, told: Mapping[str, str], nodes: str = "") -> None:
-    """Make the new data beside the old ones; the running member is not touched. snapshot: for a primary.
+    """Stage the restored data next to the current data, without touching the running member.
 
-    told: the server's settings. nodes: what a member of shards begins with. What else a member begins with, today's
-    users and whom it follows, `member` writes beside them. Raises Failed, and nothing has changed.
+    snapshot: only for a primary. told: the server's settings. nodes: the nodes.conf of a Redis Cluster node. `member`
+    adds the remaining files: the current users and the replication source. Raises Failed without changing anything.
     """
     with as_owner(plan.prepared.parent):
         shutil.rmtree(plan.prepared, ignore_errors=True)
@@ -151,71 +157,73 @@ def prepare(plan: Plan, snapshot: Path | None, owner: str, told: Mapping[str, st
             data.lay(plan.prepared, told)
 
 
-def lacking(said: str, keys: int) -> str:
-    """What a server has not read of a snapshot with so many keys, from INFO; empty when it has read all."""
-    facts = info(said)
-    read = int(facts["rdb_last_load_keys_loaded"]) + int(facts["rdb_last_load_keys_expired"])
-    return "" if read == keys else f"it began with {read} keys, and the copy has {keys}"
+def lacking(output: str, keys: int) -> str:
+    """Check in the INFO output that the server loaded this many keys. Returns the mismatch, or an empty string."""
+    facts = info(output)
+    loaded = int(facts["rdb_last_load_keys_loaded"]) + int(facts["rdb_last_load_keys_expired"])
+    return "" if loaded == keys else f"it loaded {loaded} keys, but the backup has {keys}"
 
 
 def swap(plan: Plan) -> None:
-    """Put the old data aside and the new ones in their place; the member is stopped. Run again it goes on."""
+    """Move the previous data aside and the staged data into place. The member must be stopped. Safe to rerun."""
     with as_owner(plan.data.parent):
         if not plan.prepared.exists():
             return
         if plan.data.exists() and plan.aside.exists():
-            shutil.rmtree(plan.data)  # a directory that somebody made after the old data were put aside
+            shutil.rmtree(plan.data)  # recreated after the previous data was moved aside
         if plan.data.exists():
             plan.data.rename(plan.aside)
         plan.prepared.rename(plan.data)
 
 
 def check_leave(reading: Reading, name: str) -> None:
-    """Raise Failed when a member can't be forgotten yet: it still leads, or not enough others are well."""
+    """Raise Failed if a member cannot be removed yet: it is still the primary, or another member is unhealthy."""
     leader = cluster.primary(reading)
     if not leader or reading.named(leader) == name:
-        raise Failed(
-            f"{name} is still the primary; wait until the Sentinels have chosen another one, and run this again"
-        )
-    unwell = [
+        raise Failed(f"{name} is still the primary; wait until the Sentinels have promoted another member, then rerun")
+    unhealthy = [
         other.name for other in reading.members.values() if other.name != name and cluster.unfit(reading, other, leader)
     ]
-    unwell += [f"the Sentinel of {one.name}" for one in reading.sentinels.values() if one.name != name and one.error]
-    if unwell:
+    unhealthy += [
+        f"the Sentinel of {peer.name}" for peer in reading.sentinels.values() if peer.name != name and peer.error
+    ]
+    if unhealthy:
         raise Failed(
-            f"{name} is not forgotten while {', '.join(sorted(unwell))} is not in service; bring that back first"
+            f"{name} cannot be removed while {', '.join(sorted(unhealthy))} is not in service; recover that first"
         )
 
 
 def remembered(reading: Reading, name: str, address: str) -> list[str]:
-    """The Sentinels that still know the member: as a server, or as one Sentinel more than stay."""
-    stay = [one for one in reading.sentinels.values() if one.name != name]
-    return sorted(one.name for one in stay if address in one.replicas or one.others > len(stay) - 1)
+    """Return the Sentinels that still list the member as a replica, or count more Sentinels than remain."""
+    remaining = [peer for peer in reading.sentinels.values() if peer.name != name]
+    return sorted(peer.name for peer in remaining if address in peer.replicas or peer.others > len(remaining) - 1)
 
 
 def forget(reading: Reading, name: str, address: str, cluster_name: str, access: Access) -> list[str]:
-    """Let one Sentinel after the other forget everybody, and find those again who are there; who had to.
+    """Reset each Sentinel that still lists the member, one at a time, and return their names.
 
-    A Sentinel that has forgotten can't judge for a moment, so the next one waits until it can. Raises Failed.
+    A Sentinel cannot vote until it has rediscovered the cluster, so the next reset waits for that. Raises Failed.
     """
-    told = remembered(reading, name, address)
-    stay: Mapping[str, str] = {one.name: one.address for one in reading.sentinels.values() if one.name != name}
-    servers = {one.name: one.address for one in reading.members.values() if one.name != name}
-    for sentinel in told:
-        with access.client(stay[sentinel]) as client:
+    stale = remembered(reading, name, address)
+    remaining: Mapping[str, str] = {peer.name: peer.address for peer in reading.sentinels.values() if peer.name != name}
+    servers = {peer.name: peer.address for peer in reading.members.values() if peer.name != name}
+    for sentinel in stale:
+        with access.client(remaining[sentinel]) as client:
             client.call("SENTINEL", "RESET", cluster_name)
 
-        def lacks(sentinel: str = sentinel) -> str:
-            found = cluster.ask_sentinel(sentinel, stay[sentinel], cluster_name, access)
-            known = set(found.replicas) | {found.primary}
-            missing = sorted(set(servers.values()) - known)
-            if found.error or missing or found.others != len(stay) - 1:
+        def discovery_problem(sentinel: str = sentinel) -> str:
+            view = cluster.ask_sentinel(sentinel, remaining[sentinel], cluster_name, access)
+            discovered = set(view.replicas) | {view.primary}
+            missing = sorted(set(servers.values()) - discovered)
+            if view.error or missing or view.others != len(remaining) - 1:
                 return (
-                    found.error or f"{found.others} of {len(stay) - 1} others, without {', '.join(missing) or 'nobody'}"
+                    view.error
+                    or f"found {view.others} of {len(remaining) - 1} other Sentinels; missing servers: "
+                    f"{', '.join(missing) or 'none'}"
                 )
             return ""
 
-        reason = until(lacks, FOUND, 1)
+        reason = until(discovery_problem, FOUND, 1)
         if reason:
-            raise Failed(f"the Sentinel of {sentinel} has not found the others again after {FOUND} s: {reason}")
-    return told
+            raise Failed(f"the Sentinel of {sentinel} has not rediscovered the other members after {FOUND} s: {reason}")
+    return stale

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The guard of a Redis Cluster: every slot stays with somebody, and every other member is in service."""
+"""The Redis Cluster guard: every slot must remain served, and every other member must be in service."""
 
 from __future__ import annotations
 
@@ -14,70 +14,76 @@ from ansible_collections.holdfast.platform.plugins.module_utils._redis import cl
 from ansible_collections.holdfast.platform.plugins.module_utils._redis.cluster import Access
 from ansible_collections.holdfast.platform.plugins.module_utils._redis.shards import Node, Reading
 
-#: Seconds that a hand-over may take; writes to the shard wait for at most five of them, then go on by themselves.
+#: Switchover timeout in seconds. Writes to the shard pause for at most 5 s, then resume automatically.
 HAND_OVER = 15
 
 
 @dataclass(frozen=True)
 class State:
-    """One look. limit: bytes of the replication stream by which a replica may trail."""
+    """The observed cluster state. limit: the maximum replication lag in bytes."""
 
     reading: Reading
     limit: int = cluster.BEHIND
 
     def _node(self, name: str) -> Node:
-        return self.reading.nodes.get(name, Node(name, "", "", error="nobody declared it"))
+        return self.reading.nodes.get(name, Node(name, "", "", error="not a declared member"))
 
     def down(self, name: str) -> bool:
-        """Tell whether the member's server gives no answer, or is no part of any shard yet."""
+        """Return whether the member's server is unreachable, or is not in a shard yet."""
         node = self._node(name)
         return bool(node.error) or self._new(node)
 
     def _new(self, node: Node) -> bool:
-        """Tell whether a member that runs is to get its shard yet."""
+        """Return whether a running member has not been assigned to a shard yet."""
         return not (node.error or node.slots or node.primary)
 
     def leads(self, name: str) -> bool:
-        """Tell whether the member has slots."""
+        """Return whether the member serves slots."""
         return bool(self._node(name).slots)
 
     def leader_of(self, name: str) -> str:
-        """Name the primary that a replica follows; empty when there is none."""
+        """Return the name of a replica's primary, or an empty string."""
         primary = self._node(name).primary
         return next((node.name for node in self.reading.nodes.values() if primary and node.id == primary), "")
 
     def reasons(self, name: str) -> list[str]:
-        """Say why the member may not stop now."""
+        """Return the reasons why the member cannot be stopped now."""
         if self.down(name):
             return []
         others = [node for _, node in sorted(self.reading.nodes.items()) if node.name != name and not self._new(node)]
-        found = [reason for node in others if (reason := shards.unfit(self.reading, node, self.limit))]
-        lost = shards.uncovered(self.reading)
-        if lost:
-            found.append(f"nobody has the slots {shards.told(lost)}")
+        problems = [reason for node in others if (reason := shards.unfit(self.reading, node, self.limit))]
+        unassigned = shards.uncovered(self.reading)
+        if unassigned:
+            problems.append(f"slots {shards.told(unassigned)} are unassigned")
         if self.leads(name) and not self.successor(name):
-            found.append(
-                f"{name} leads the slots {shards.told(self._node(name).slots)}, and no replica could take over"
+            problems.append(
+                f"{name} is the primary for slots {shards.told(self._node(name).slots)}, and no replica can be promoted"
             )
-        return found
+        return problems
 
     def successor(self, name: str) -> str:
-        """Name the replica that takes the slots over: one in sync, in another zone when there is one."""
+        """Return the replica to promote: one that is in sync, preferably in another zone."""
         node = self._node(name)
-        fit = [one for one in self.reading.following(node) if not shards.unfit(self.reading, one, self.limit)]
-        return min(fit, key=lambda one: (one.zone == node.zone, -one.offset, one.name)).name if node.id and fit else ""
+        candidates = [
+            replica for replica in self.reading.following(node) if not shards.unfit(self.reading, replica, self.limit)
+        ]
+        return (
+            min(candidates, key=lambda replica: (replica.zone == node.zone, -replica.offset, replica.name)).name
+            if node.id and candidates
+            else ""
+        )
 
     def missing(self, name: str, before: State) -> list[str]:  # noqa: ARG002 - the interface
-        """Say what the member still lacks."""
-        found = [shards.unfit(self.reading, self._node(name), self.limit)]
-        return [reason for reason in found if reason] + shards.strange(self.reading)
+        """Return the reasons why the member has not recovered yet."""
+        problems = [shards.unfit(self.reading, self._node(name), self.limit)]
+        return [reason for reason in problems if reason] + shards.strange(self.reading)
 
 
 class Adapter:
-    """Reaches every server, given by name with its address and zone."""
+    """The guard's access to all servers, each mapped from its name to its address and zone."""
 
     units = frozenset(("redis-server.service",))
-    #: Every shard has a leader, so they don't wait for each other.
+    #: Every shard has its own primary, so primaries do not wait for each other.
     leaders = True
 
     def __init__(
@@ -89,28 +95,28 @@ class Adapter:
         limit: int = cluster.BEHIND,
         clock: Clock = REAL,
     ) -> None:
-        """Keep how to reach them."""
+        """Store the connection settings."""
         self.members, self.zones, self.access = dict(members), dict(zones), access
         self.limit, self.clock = limit, clock
 
     def load(self) -> State:
-        """Ask all."""
+        """Query all servers."""
         return State(shards.read(self.members, self.zones, self.access), self.limit)
 
     def hand_over(self, name: str, successor: str) -> None:
-        """Let the replica take over: its primary lets writes wait until the replica has all of them.
+        """Promote the replica. Its primary pauses writes until the replica has caught up.
 
-        Raises Failed when it does not.
+        Raises Failed if the replica is not promoted.
         """
 
-        def ask() -> str:
+        def request_failover() -> str:
             with self.access.client(self.members[successor]) as client:
                 client.call("CLUSTER", "FAILOVER")
-            return until(taken, HAND_OVER / 3, 0.2, self.clock)
+            return until(promotion_problem, HAND_OVER / 3, 0.2, self.clock)
 
-        def taken() -> str:
-            return "" if self.load().leads(successor) else f"{successor} does not take the slots of {name} over"
+        def promotion_problem() -> str:
+            return "" if self.load().leads(successor) else f"{successor} did not take over the slots of {name}"
 
-        reason = until(ask, HAND_OVER, 1, self.clock)
+        reason = until(request_failover, HAND_OVER, 1, self.clock)
         if reason:
             raise Failed(reason)

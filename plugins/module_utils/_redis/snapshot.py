@@ -1,11 +1,11 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Writes a copy of a Redis cluster into a directory: the program that `restic` starts on a member.
+"""The script that `restic` runs on a member to write a Redis backup into a directory.
 
-The role lays this file down on the members, so that it needs nothing but the standard library and Redis' own programs.
-Only the primary makes a copy; the others leave it to it. Of shards the primary of slot 0 copies them all, so that a
-copy is whole or is not made at all.
+The role installs this file on the members, so it must use only the standard library and the Redis tools. Only the
+primary takes the backup; the other members skip it. In a Redis Cluster, the primary of slot 0 backs up all shards, so
+a backup either is complete or fails.
 """
 
 from __future__ import annotations
@@ -19,40 +19,40 @@ from collections.abc import Iterable, Sequence
 from pathlib import Path
 from typing import Any
 
-NOT_MY_TURN = 75  # what `restic` takes for "another member makes the copy"
+NOT_MY_TURN = 75  # the exit status that `restic` reads as "another member takes the backup"
 SNAPSHOT = "dump.rdb"
 SLOTS = 16384
-SYNC = 10  # seconds in which a replica has to have what its primary had when the copy began
-CLI = Path(__file__).resolve().parent / "cli"  # redis-cli as the administrator, laid down by the role too
+SYNC = 10  # seconds for a replica to reach the offset that its primary had when the backup started
+CLI = Path(__file__).resolve().parent / "cli"  # redis-cli as the administrator, also installed by the role
 
 
 def ask(*argv: str) -> str:
-    """What a program prints. Ends with what it complained of when it fails."""
-    done = subprocess.run(argv, stdin=subprocess.DEVNULL, capture_output=True, text=True, timeout=1800, check=False)
-    if done.returncode:
-        said = done.stderr.strip() or done.stdout.strip()
-        raise SystemExit(f"{' '.join(argv)}: exit status {done.returncode}: {said[-1000:]}")
-    return done.stdout
+    """Run a command and return its output. Exits with its error output if it fails."""
+    result = subprocess.run(argv, stdin=subprocess.DEVNULL, capture_output=True, text=True, timeout=1800, check=False)
+    if result.returncode:
+        output = result.stderr.strip() or result.stdout.strip()
+        raise SystemExit(f"{' '.join(argv)}: exit status {result.returncode}: {output[-1000:]}")
+    return result.stdout
 
 
 def leads(role: str) -> bool:
-    """Whether a member leads, from what it says to ROLE."""
+    """Return whether the output of ROLE is from a primary."""
     return role.split()[:1] == ["master"]
 
 
-def version(said: str) -> str:
-    """The server's version, from INFO."""
-    return next((line.split(":", 1)[1] for line in said.split() if line.startswith("redis_version:")), "")
+def version(output: str) -> str:
+    """Parse the server version from the output of INFO."""
+    return next((line.split(":", 1)[1] for line in output.split() if line.startswith("redis_version:")), "")
 
 
 def persistence() -> dict[str, str]:
-    """What the server says of its files."""
+    """Return the fields of INFO persistence."""
     lines = ask(str(CLI), "INFO", "persistence").split()
     return dict(line.split(":", 1) for line in lines if ":" in line)
 
 
 def begun() -> bool:
-    """Let the server begin a snapshot; not while another child of it is at work, for a save of its own, say."""
+    """Start BGSAVE. Returns False if another child process is running, such as an automatic save."""
     try:
         ask(str(CLI), "BGSAVE")
     except SystemExit as refusal:
@@ -63,7 +63,7 @@ def begun() -> bool:
 
 
 def stamp(file: Path) -> tuple[int, int]:
-    """What tells a file from the one that was there before by its name."""
+    """Return the inode and mtime, which distinguish a file from an earlier one with the same name."""
     try:
         facts = file.stat()
     except FileNotFoundError:
@@ -72,49 +72,51 @@ def stamp(file: Path) -> tuple[int, int]:
 
 
 def snapshot() -> Path:
-    """Let the server write its snapshot; where it is. What became of earlier ones says nothing about this one.
+    """Make the server save a new snapshot, and return its path. The status of earlier saves is ignored.
 
-    Not `redis-cli --rdb`: the Sentinels would take it for a replica, and watch it for ever.
+    Avoids `redis-cli --rdb`, which the Sentinels would register as a replica and monitor forever.
     """
     settings = ask(str(CLI), "CONFIG", "GET", "dir", "dbfilename").split()
-    found = dict(zip(settings[::2], settings[1::2]))
-    file, end = Path(found["dir"], found["dbfilename"]), time.monotonic() + 1800
-    before, mine = (0, 0), False
+    config = dict(zip(settings[::2], settings[1::2]))
+    file, deadline = Path(config["dir"], config["dbfilename"]), time.monotonic() + 1800
+    before, started = (0, 0), False
     while True:
         if persistence()["rdb_bgsave_in_progress"] == "0":
-            if mine:
+            if started:
                 break
             before = stamp(file)
-            mine = begun()
-        if time.monotonic() > end:
-            raise SystemExit("the server has not written its snapshot after half an hour; its journal says why")
+            started = begun()
+        if time.monotonic() > deadline:
+            raise SystemExit("the server has not written its snapshot after 30 minutes; check its journal")
         time.sleep(0.3)
     if stamp(file) == before:
-        raise SystemExit("the server could not write its snapshot; its journal says why")
+        raise SystemExit("the server could not write its snapshot; check its journal")
     return file
 
 
 def checked(file: Path) -> int:
-    """How many keys a snapshot has, in all databases, expired ones too. Raises SystemExit when it is damaged."""
+    """Verify a snapshot and count its keys in all databases, including expired ones. Raises SystemExit if corrupt."""
     return keys(ask("redis-check-rdb", str(file)))
 
 
-def keys(said: str) -> int:
-    """The number of keys that redis-check-rdb has read."""
-    return next(int(line.split()[1]) for line in said.splitlines() if line.endswith(" keys read"))
+def keys(output: str) -> int:
+    """Parse the number of keys from the output of redis-check-rdb."""
+    return next(int(line.split()[1]) for line in output.splitlines() if line.endswith(" keys read"))
 
 
-def shards(said: Iterable[Any]) -> list[dict[str, Any]]:
-    """The shards that have slots, by their first one, from what CLUSTER SHARDS says as JSON: `slots`, address and `id`
-    of the `primary`, addresses of the `replicas` that are online. Raises SystemExit when a slot has no such primary.
+def shards(reply: Iterable[Any]) -> list[dict[str, Any]]:
+    """Parse the JSON output of CLUSTER SHARDS into the shards that have slots, sorted by first slot.
+
+    Each has `slots`, the address (`primary`) and `id` of its primary, and the addresses of its online `replicas`.
+    Raises SystemExit if a slot has no online primary.
     """
-    found = []
-    for shard in said:
+    shard_list = []
+    for shard in reply:
         numbers = shard["slots"]
         nodes = [node for node in shard["nodes"] if node["health"] == "online"]
         leads = [node for node in nodes if node["role"] == "master"]
         if numbers and leads:
-            found.append(
+            shard_list.append(
                 {
                     "slots": sorted(zip(numbers[::2], numbers[1::2])),
                     "primary": where(leads[0]),
@@ -122,110 +124,110 @@ def shards(said: Iterable[Any]) -> list[dict[str, Any]]:
                     "replicas": sorted(where(node) for node in nodes if node["role"] != "master"),
                 }
             )
-    found.sort(key=lambda shard: shard["slots"])
-    problem = gap([pair for shard in found for pair in shard["slots"]])
+    shard_list.sort(key=lambda shard: shard["slots"])
+    problem = gap([pair for shard in shard_list for pair in shard["slots"]])
     if problem:
-        raise SystemExit(f"{problem}; a copy without them would be none")
-    return found
+        raise SystemExit(f"{problem}; refusing to take an incomplete backup")
+    return shard_list
 
 
 def where(node: dict[str, Any]) -> str:
-    """`host:port` of a node in CLUSTER SHARDS."""
+    """Return the `host:port` of a node in CLUSTER SHARDS."""
     port = node.get("tls-port") or node["port"]
     return f"[{node['ip']}]:{port}" if ":" in node["ip"] else f"{node['ip']}:{port}"
 
 
 def gap(pairs: Sequence[Sequence[int]]) -> str:
-    """What is wrong with ranges of slots that should be all there are, each of them once; empty when nothing is."""
+    """Check that the ranges cover every slot exactly once. Returns the problem, or an empty string."""
     end = 0
     for first, last in sorted((pair[0], pair[1]) for pair in pairs):
         if first > end:
-            return f"no primary that answers has the slots {end}-{first - 1}"
+            return f"no reachable primary serves slots {end}-{first - 1}"
         if first < end or last < first:
-            return f"slot {first} is there twice"
+            return f"slot {first} is assigned twice"
         end = last + 1
-    return "" if end == SLOTS else f"no primary that answers has the slots {end}-{SLOTS - 1}"
+    return "" if end == SLOTS else f"no reachable primary serves slots {end}-{SLOTS - 1}"
 
 
 def member(address: str) -> list[str]:
-    """redis-cli at another member; the last port and host that it reads are the ones that count."""
+    """Return the redis-cli command for another member. The last host and port arguments take precedence."""
     host, _, port = address.rpartition(":")
     return [str(CLI), "-h", host.strip("[]"), "-p", port]
 
 
 def replication(address: str) -> dict[str, str]:
-    """What a member says of its replication."""
+    """Return the fields of a member's INFO replication."""
     lines = ask(*member(address), "INFO", "replication").split()
     return dict(line.split(":", 1) for line in lines if ":" in line)
 
 
 def source(shard: dict[str, Any]) -> str:
-    """The member whose data are copied: a replica that has all that the primary had just now, else the primary."""
-    wanted = int(replication(shard["primary"])["master_repl_offset"])
-    end = time.monotonic() + SYNC
-    while shard["replicas"] and time.monotonic() < end:
+    """Choose the member to back up: a replica that reaches the primary's current offset, otherwise the primary."""
+    target_offset = int(replication(shard["primary"])["master_repl_offset"])
+    deadline = time.monotonic() + SYNC
+    while shard["replicas"] and time.monotonic() < deadline:
         for replica in shard["replicas"]:
             facts = replication(replica)
-            if facts.get("master_link_status") == "up" and int(facts.get("slave_repl_offset", 0)) >= wanted:
+            if facts.get("master_link_status") == "up" and int(facts.get("slave_repl_offset", 0)) >= target_offset:
                 return str(replica)
         time.sleep(0.2)
     return str(shard["primary"])
 
 
 def topology() -> list[dict[str, Any]]:
-    """The shards, as this member knows them. Raises SystemExit when they are not whole, or slots are on the move."""
-    found = shards(json.loads(ask(str(CLI), "--json", "CLUSTER", "SHARDS")))
-    for shard in found:
+    """Return this member's view of the shards. Raises SystemExit if slots are uncovered or migrating."""
+    shard_list = shards(json.loads(ask(str(CLI), "--json", "CLUSTER", "SHARDS")))
+    for shard in shard_list:
         own = [line for line in ask(*member(shard["primary"]), "CLUSTER", "NODES").splitlines() if "myself" in line]
         if "[" in "".join(own).partition(" connected")[2]:
-            raise SystemExit(f"slots of {shard['primary']} are on the move; a copy is made when that is done")
-    return found
+            raise SystemExit(f"slots of {shard['primary']} are migrating; backups resume when the migration finishes")
+    return shard_list
 
 
 def copy_shards(place: Path) -> dict[str, Any] | None:
-    """Fetch the data of every shard as a replica does; what the copy is. None when another member makes it.
+    """Fetch every shard's data through replication. Returns a summary, or None if another member takes the backup.
 
-    The shards are copied one after the other: each is whole by itself, not all of them at one moment.
+    Shards are backed up one at a time: each is consistent, but the backup is not a single point in time.
     """
-    found = topology()
-    if found[0]["id"] != ask(str(CLI), "CLUSTER", "MYID").strip():
+    shard_list = topology()
+    if shard_list[0]["id"] != ask(str(CLI), "CLUSTER", "MYID").strip():
         return None
-    known = dict(line.split(":", 1) for line in ask(str(CLI), "CLUSTER", "INFO").split() if ":" in line)
-    for shard in found:
-        chosen, file = source(shard), f"slots-{shard['slots'][0][0]:05}.rdb"
-        ask(*member(chosen), "--rdb", str(place / file))
-        shard.update(source=chosen, file=file, keys=checked(place / file))
+    cluster_info = dict(line.split(":", 1) for line in ask(str(CLI), "CLUSTER", "INFO").split() if ":" in line)
+    for shard in shard_list:
+        address, file = source(shard), f"slots-{shard['slots'][0][0]:05}.rdb"
+        ask(*member(address), "--rdb", str(place / file))
+        shard.update(source=address, file=file, keys=checked(place / file))
         shard["bytes"] = (place / file).stat().st_size
-    if [shard["slots"] for shard in topology()] != [shard["slots"] for shard in found]:
-        raise SystemExit("slots moved while they were copied; the next round makes a copy")
+    if [shard["slots"] for shard in topology()] != [shard["slots"] for shard in shard_list]:
+        raise SystemExit("slots migrated during the backup; the next run will retry")
     return {
-        "keys": sum(shard["keys"] for shard in found),
-        "bytes": sum(shard["bytes"] for shard in found),
-        "epoch": int(known["cluster_current_epoch"]),
-        "shards": found,
+        "keys": sum(shard["keys"] for shard in shard_list),
+        "bytes": sum(shard["bytes"] for shard in shard_list),
+        "epoch": int(cluster_info["cluster_current_epoch"]),
+        "shards": shard_list,
     }
 
 
 def copy(place: Path) -> dict[str, Any] | None:
-    """Copy a new snapshot of the only primary; what it is. None when another member makes the copy."""
+    """Back up a new snapshot of the single primary. Returns a summary, or None if another member takes the backup."""
     if not leads(ask(str(CLI), "ROLE")):
         return None
     file = place / SNAPSHOT
-    # The server says itself where it is, and gets no other file copied than one that it can read.
+    # The path comes from the server, so read it as the server's user: it must not expose files that user cannot read.
     with file.open("wb") as target:
-        rights: dict[str, Any] = {"user": "redis", "group": "redis", "extra_groups": []}
-        subprocess.run(["cat", "--", str(snapshot())], stdout=target, check=True, **rights)
+        run_as: dict[str, Any] = {"user": "redis", "group": "redis", "extra_groups": []}
+        subprocess.run(["cat", "--", str(snapshot())], stdout=target, check=True, **run_as)
     return {"keys": checked(file), "bytes": file.stat().st_size}
 
 
 def main() -> int:
-    """Write the copy, have it checked, and say what it is."""
+    """Write and verify the backup, and print its summary."""
     os.umask(0o077)
     clustered = "cluster_enabled:1" in ask(str(CLI), "INFO", "cluster")
-    figures = (copy_shards if clustered else copy)(Path(sys.argv[1]))
-    if figures is None:
+    summary = (copy_shards if clustered else copy)(Path(sys.argv[1]))
+    if summary is None:
         return NOT_MY_TURN
-    print(json.dumps({"version": version(ask(str(CLI), "INFO", "server")), **figures}))
+    print(json.dumps({"version": version(ask(str(CLI), "INFO", "server")), **summary}))
     return 0
 
 

@@ -1,10 +1,10 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What a running server and its Sentinel have to be told: settings that need no restart, and how a Sentinel watches.
+"""Runtime configuration of a server and its Sentinel: settings that need no restart, and monitoring options.
 
-The users are in `users`. A server is told with CONFIG SET; a Sentinel with SENTINEL SET, each one by itself,
-since they don't pass it on.
+Users are handled in `users`. A server is configured with CONFIG SET. Each Sentinel is configured separately with
+SENTINEL SET, because Sentinels do not propagate their settings.
 """
 
 from __future__ import annotations
@@ -21,15 +21,15 @@ from ansible_collections.holdfast.platform.plugins.module_utils._redis.client im
 from ansible_collections.holdfast.platform.plugins.module_utils._redis.member import Watch
 from ansible_collections.holdfast.platform.plugins.module_utils._redis.users import Plan
 
-#: As redis.conf explains its units.
+#: Size units, as defined in redis.conf.
 UNITS = {"b": 1, "k": 1000, "kb": 1024, "m": 1000**2, "mb": 1024**2, "g": 1000**3, "gb": 1024**3}
-#: What the letter A of notify-keyspace-events stands for.
+#: The expansion of the alias A in notify-keyspace-events.
 EVENTS = "g$lshzxetd"
 SECRET = ("masterauth", "tls-key-file-pass", "auth-pass", "sentinel-pass")
 
 
 def plain(value: Any) -> str:
-    """A setting as CONFIG GET tells it: sizes in bytes, truths as yes and no."""
+    """Normalize a setting to the format of CONFIG GET: sizes in bytes, booleans as yes and no."""
     if isinstance(value, bool):
         return "yes" if value else "no"
     text = str(value)
@@ -40,13 +40,13 @@ def plain(value: Any) -> str:
 
 
 def limits(text: str) -> dict[str, tuple[str, ...]]:
-    """Limits of output buffers by their class; the server has some for every class, whichever were set."""
+    """Parse output buffer limits by client class. The server reports every class, including those not set."""
     words = [plain(word) for word in text.lower().replace("slave", "replica").split()]
     return {words[start]: tuple(words[start + 1 : start + 4]) for start in range(0, len(words), 4)}
 
 
 def same(key: str, wanted: str, live: str) -> bool:
-    """Whether two values, as `plain` has them, are one to the server."""
+    """Return whether two normalized values are equivalent to the server."""
     if key == "notify-keyspace-events":
         return set(wanted.replace("A", EVENTS)) == set(live.replace("A", EVENTS))
     if key == "client-output-buffer-limit":
@@ -55,70 +55,74 @@ def same(key: str, wanted: str, live: str) -> bool:
 
 
 def settings(wanted: Mapping[str, Any], live: Mapping[str, str]) -> Plan:
-    """What CONFIG SET has to be told. live: what CONFIG GET said. Raises Failed for a setting that there is not."""
+    """Plan the CONFIG SET command. live: the result of CONFIG GET. Raises Failed for an unknown setting."""
     unknown = sorted(set(wanted) - set(live))
     if unknown:
-        raise Failed(f"redis_settings: this Redis has no setting {', '.join(unknown)}")
+        raise Failed(f"redis_settings: this Redis version has no setting {', '.join(unknown)}")
     changed = {key: plain(value) for key, value in wanted.items() if not same(key, plain(value), live[key])}
     if not changed:
         return Plan()
-    words = [
-        f"{key} is new" if key in SECRET else f"{key}: {live[key]!r} -> {value!r}" for key, value in changed.items()
+    descriptions = [
+        f"{key} changed" if key in SECRET else f"{key}: {live[key]!r} -> {value!r}" for key, value in changed.items()
     ]
-    return Plan([("CONFIG", "SET", *(word for pair in changed.items() for word in pair))], words)
+    return Plan([("CONFIG", "SET", *(word for pair in changed.items() for word in pair))], descriptions)
 
 
 def watching(watch: Watch, told: Mapping[str, str] | None, file: Mapping[str, str], primary: str) -> Plan:
-    """What a Sentinel has to be told. told: its SENTINEL MASTER, None when it does not watch the cluster at all.
+    """Plan the commands for a Sentinel. told: its SENTINEL MASTER reply, or None if it does not monitor the cluster.
 
-    file: what its own file says of users and passwords. primary: the live one's address. Raises Failed when it should
-    begin to watch, and nobody leads.
+    file: the users and passwords in its configuration file. primary: the live primary's address. Raises Failed if it
+    must start monitoring and there is no primary.
     """
     commands: list[Sequence[Word]] = []
-    words: list[str] = []
+    descriptions: list[str] = []
     if told is None:
         if not primary:
-            raise Failed(f"the Sentinel of {watch.name} watches nobody, and there is no primary it could watch")
+            raise Failed(
+                f"the Sentinel of {watch.name} is not monitoring the cluster, and there is no primary to monitor"
+            )
         host, port = split(primary)
         commands.append(("SENTINEL", "MONITOR", watch.cluster, host, port, watch.quorum))
-        words.append(f"it watches {watch.cluster}")
-    now = {**file, **(told or {})}
+        descriptions.append(f"started monitoring {watch.cluster}")
+    current = {**file, **(told or {})}
     for key, value in watch.settings.items():
-        if now.get(key) != value:
+        if current.get(key) != value:
             commands.append(("SENTINEL", "SET", watch.cluster, key, value))
-            words.append(f"{key} is new" if key in SECRET else f"{key}: {now.get(key)!r} -> {value!r}")
+            descriptions.append(f"{key} changed" if key in SECRET else f"{key}: {current.get(key)!r} -> {value!r}")
     for key, value in watch.own.items():
-        if now.get(key) != value:
+        if current.get(key) != value:
             commands.append(("SENTINEL", "CONFIG", "SET", key, value))
-            words.append(f"{key} is new" if key in SECRET else f"{key}: {now.get(key)!r} -> {value!r}")
-    return Plan(commands, words)
+            descriptions.append(f"{key} changed" if key in SECRET else f"{key}: {current.get(key)!r} -> {value!r}")
+    return Plan(commands, descriptions)
 
 
 def look_settings(client: Client, wanted: Mapping[str, Any]) -> Plan:
-    """Ask a running server."""
+    """Query a running server and plan its setting changes."""
     return settings(wanted, pairs(client.call("CONFIG", "GET", "*")))
 
 
 def look_watching(client: Client, watch: Watch, file: Path, reading: cluster.Reading) -> Plan:
-    """Ask a running Sentinel, and its file."""
-    told = client.pipeline([("SENTINEL", "MASTER", watch.cluster)])[0]
+    """Query a running Sentinel, read its configuration file, and plan its changes."""
+    reported = client.pipeline([("SENTINEL", "MASTER", watch.cluster)])[0]
     try:
-        kept = seed.kept(file.read_text(encoding="utf-8"), watch)
+        credentials = seed.kept(file.read_text(encoding="utf-8"), watch)
     except OSError as error:
-        raise Failed(f"{file}: {error.strerror}; it is the Sentinel's own, and it has to run to write it") from error
-    return watching(watch, None if isinstance(told, Error) else pairs(told), kept, cluster.primary(reading))
+        raise Failed(f"{file}: {error.strerror}; the Sentinel writes this file itself and must be running") from error
+    return watching(
+        watch, None if isinstance(reported, Error) else pairs(reported), credentials, cluster.primary(reading)
+    )
 
 
 def carry_out(client: Client, plan: Plan) -> None:
-    """Send the commands. Raises Failed with what was not taken."""
+    """Send the commands. Raises Failed with the errors of rejected ones."""
     replies = client.pipeline(plan.commands) if plan.commands else []
-    wrong = [reply.text for reply in replies if isinstance(reply, Error)]
-    if wrong:
-        raise Failed(f"redis {client.server} did not take what it was told: {'; '.join(wrong)}")
+    errors = [reply.text for reply in replies if isinstance(reply, Error)]
+    if errors:
+        raise Failed(f"redis {client.server} rejected the configuration: {'; '.join(errors)}")
 
 
 def unsettled(reading: cluster.Reading, name: str) -> str:
-    """Why a member is not in service yet, or its Sentinel does not know all others; empty when all is well."""
+    """Return why a member is not in service yet or its Sentinel reports an error, or an empty string."""
     try:
         leader = cluster.primary(reading)
     except Failed as error:

@@ -14,26 +14,28 @@ from ansible_collections.holdfast.platform.plugins.module_utils._status.report i
 
 
 def judge(facts: Mapping[str, str], members: Mapping[str, str], *, sharded: bool) -> Report:
-    """Judge the output of INFO, and for shards of CLUSTER INFO. members: `host:port` by name."""
-    leads = facts.get("role") == "master"
+    """Build the report from INFO, plus CLUSTER INFO in a Redis Cluster. members: `host:port` by name."""
+    is_primary = facts.get("role") == "master"
     fatal = {
         "the cluster state is `fail`": sharded and facts.get("cluster_state") != "ok",
-        "the primary refuses writes: no replica is in sync": leads and facts.get("min_slaves_good_slaves") == "0",
+        "the primary refuses writes: no replica is in sync": is_primary and facts.get("min_slaves_good_slaves") == "0",
     }
-    problems = [reason for reason, holds in fatal.items() if holds]
+    problems = [reason for reason, applies in fatal.items() if applies]
     serving = not problems
-    if not leads and facts.get("master_link_status") != "up":
+    if not is_primary and facts.get("master_link_status") != "up":
         problems.append("the link to the primary is down")
     names, lags = {address: name for name, address in members.items()}, {}
     for number in range(int(facts.get("connected_slaves", 0))):
         replica = dict(part.split("=", 1) for part in facts.get(f"slave{number}", "").split(",") if "=" in part)
         if name := names.get(cluster.join(replica.get("ip", ""), replica.get("port"))):
             lags[name] = max(0, int(facts["master_repl_offset"]) - int(replica["offset"]))
-    return Report(serving, problems, "primary" if leads else "replica", leads, sharded, lags=lags, lag_unit="bytes")
+    return Report(
+        serving, problems, "primary" if is_primary else "replica", is_primary, sharded, lags=lags, lag_unit="bytes"
+    )
 
 
 def report(guard: Mapping[str, Any], _service: str) -> Report:
-    """Ask the server. Raises Failed."""
+    """Query the server's status. Raises Failed."""
     access = cluster.Access(guard["access"]["ca"], guard["access"]["user"], [guard["access"]["password"]])
     sharded = guard["kind"] == "redis_shards"
     with access.client(guard["members"][guard["name"]]) as client:

@@ -1,22 +1,22 @@
 ---
 # Members
 # -------
-# Inventory group that holds the members of this cluster.
+# Inventory group that contains the members of this cluster.
 redis_group: redis
 
-# Hosts that are members: `name`, `address`, `zone` and `fqdn` each.
+# The member hosts, each with `name`, `address`, `zone` and `fqdn`. Defaults to the hosts in redis_group.
 redis_members: "{{ lookup('holdfast.platform.hosts', redis_group) }}"
 
-# Name by which clients ask the Sentinels for the cluster. It can't change once the cluster is formed.
+# Master name that clients use to query the Sentinels. It cannot be changed after the bootstrap.
 redis_cluster_name: "{{ site_name | default('holdfast') }}"
 
 # Topology
 # --------
-# sentinel: one primary with all data, its replicas, and Sentinels that replace it. cluster: the data divided over several primaries with a
-# replica each, six members in three zones at least. It can't change once there are data.
+# sentinel: one primary with all data, its replicas, and Sentinels for failover. cluster: data sharded across several primaries with one
+# replica each, on at least six members in three zones. It cannot be changed once there is data.
 redis_topology: sentinel
 
-# Replicas of each primary of a cluster; what members there are beyond that follow the primaries as further ones.
+# Number of replicas for each primary when redis_topology is cluster. Additional members become extra replicas.
 redis_cluster_replicas: 1
 
 # Ports
@@ -27,117 +27,121 @@ redis_server_port: "{{ lookup('holdfast.platform.port', 'redis', 'server') }}"
 # Port of the Sentinels.
 redis_sentinel_port: "{{ lookup('holdfast.platform.port', 'redis', 'sentinel') }}"
 
-# Port by which the members of a cluster tell each other who is there.
+# Cluster bus port, used between members when redis_topology is cluster.
 redis_bus_port: "{{ lookup('holdfast.platform.port', 'redis', 'bus') }}"
 
-# Port of the exporter, which gives Redis' metrics. It runs where somebody asks: sites with Prometheus.
+# Port of the Redis metrics exporter. The exporter runs only at sites with Prometheus.
 redis_metrics_port: "{{ lookup('holdfast.platform.port', 'redis', 'metrics') }}"
 
 # Memory and disk
 # ---------------
-# Memory that data may take, of each member.
+# Memory limit for the data on each member.
 redis_maxmemory: 512mb
 
-# What goes when it is full: allkeys-lru suits a cache; noeviction refuses writes instead, and loses nothing.
+# Eviction policy at the memory limit. allkeys-lru evicts the least recently used keys, which suits a cache; noeviction rejects writes
+# instead and loses no data.
 redis_maxmemory_policy: allkeys-lru
 
-# When the append-only file is brought to disk: everysec (a crash loses a second at most), always or no.
+# When to sync the append-only file to disk: everysec (a crash loses at most one second), always or no.
 redis_appendfsync: everysec
 
-# When a snapshot is written beside it: seconds and changes, in turn.
+# RDB snapshot save points, as pairs of seconds and changes.
 redis_save: 3600 1 300 100 60 10000
 
 # Replication
 # -----------
-# Replicas that have to be there for a write to be taken. 0 lets a primary that is alone go on, and lose all of that. In a cluster a primary
-# that was cut off stops by itself, and with one replica each a lost zone must not stop writes.
+# Number of connected replicas that the primary needs to accept writes. With 0, an isolated primary keeps accepting writes and can lose all of
+# them. Defaults to 0 when redis_topology is cluster: a partitioned primary stops by itself, and with one replica per shard, losing a zone must
+# not stop writes.
 redis_min_replicas_to_write: "{{ 0 if redis_topology == 'cluster' else 1 }}"
 
-# Seconds after which a replica that says nothing does not count. A primary that was cut off may lose what it acknowledges for two more,
-# since it counts whole seconds, and looks once a second.
+# Seconds without an acknowledgment before a replica no longer counts as connected. A partitioned primary can lose the writes of this period
+# plus two seconds, because it counts full seconds and checks once per second.
 redis_min_replicas_max_lag: 5
 
-# Milliseconds without an answer after which a Sentinel, or the other members of a cluster, take a member for down.
+# Milliseconds without a reply before a Sentinel, or the other Redis Cluster nodes, consider a member down.
 redis_down_after: 5000
 
-# Milliseconds that the steps of a failover may take.
+# Timeout for the steps of a failover, in milliseconds.
 redis_failover_timeout: 30000
 
-# Bytes of the replication stream by which a replica may trail when another member is to stop.
+# Maximum replication lag of a replica, in bytes, at which the guard still allows another member to stop.
 redis_guard_lag: 1048576
 
-# Further settings
-# ----------------
-# Other settings of redis.conf, by name. Those that a running server can change need no restart; what the cluster stands on is refused.
+# Other settings
+# --------------
+# Other redis.conf directives, by name. Runtime-configurable directives need no restart. Directives that the cluster depends on are rejected.
 redis_settings: {}
 
 # Users
 # -----
-# What applications log in with, by name, as P(holdfast.platform.redis_users#lookup) takes them.
+# Application users, by name, in the format of P(holdfast.platform.redis_users#lookup).
 redis_users: {}
 
 # Passwords
 # ---------
-# Passwords of the administrator, of which one is in force; the first is today's.
+# Candidate passwords of the administrator, with the current one first. Defaults to the site's secret redis/admin.
 redis_admin_passwords: "{{ lookup('holdfast.platform.redis_users', {'holdfast': {'secret': 'redis/admin'}})[0].passwords }}"
 
-# With which replicas log in at their primary.
+# Password that replicas use to authenticate to their primary.
 redis_replica_password: "{{ lookup('holdfast.platform.secret', 'redis/replica') }}"
 
-# With which Sentinels log in at servers and at each other.
+# Password that Sentinels use to authenticate to servers and to each other.
 redis_sentinel_password: "{{ lookup('holdfast.platform.secret', 'redis/sentinel') }}"
 
 # Access to etcd
 # --------------
-# Base URLs of the etcd members; the lock lies there that lets one member at a time stop.
+# Base URLs of the etcd members. etcd holds the lock that allows only one member to stop at a time. Defaults to the hosts in the etcd group,
+# if the site has one.
 redis_etcd_endpoints: >-
   {{ lookup('holdfast.platform.hosts', 'etcd') | holdfast.platform.endpoints(lookup('holdfast.platform.port', 'etcd', 'client')) }}
 
-# User, password and key prefix there.
+# The etcd user that acquires this cluster's lock, with its password and key prefix.
 redis_etcd_user: "{{ lookup('holdfast.platform.user', 'redis/etcd', 'redis') }}"
 redis_etcd_password: "{{ lookup('holdfast.platform.secret', 'redis/etcd') }}"
 redis_etcd_prefix: /holdfast/redis/
 
 # Backup
 # ------
-# Where copies go: `name`, `address`, `port`, `user`, `known_hosts` and `every` (seconds between two copies) of each repository. An empty list makes no backups.
+# Backup repositories, each with `name`, `address`, `port`, `user`, `known_hosts` and `every` (the backup interval in seconds). An empty list
+# disables backups. Defaults to the site's backup stores.
 redis_backup_repositories: "{{ lookup('holdfast.platform.backup_repositories', 'redis') }}"
 
-# Passphrase of the repositories, and the key that their hosts know the members by.
+# Passphrase that encrypts the backups, and the private key that the members use to log in to the backup stores.
 redis_backup_passphrase: "{{ lookup('holdfast.platform.secret', 'redis/backup') }}"
 redis_backup_ssh_key: "{{ lookup('holdfast.platform.secret', 'redis/backup_ssh') }}"
 
-# When a copy is made, as systemd.time(7) writes it.
+# Backup schedule, as a systemd.time(7) calendar expression.
 redis_backup_calendar: hourly
 
-# How many copies are kept of each period.
+# Number of backups to keep for each period.
 redis_backup_keep: {hourly: 24, daily: 7, weekly: 4, monthly: 12}
 
 # Restore
 # -------
-# Copy that the verb `restore` takes: its id, or a time (the newest copy before it); empty is the newest.
+# Backup to restore: a backup ID, or a time (the latest backup before it). An empty string selects the latest backup.
 # `holdfast restore redis --to TIME` sets it.
 redis_restore_time: ""
 
 # Removal
 # -------
-# Member that the verb `remove` takes out of the cluster, dead or alive; `holdfast remove HOST` sets it.
+# Member that the `remove` operation removes from the cluster, whether it is up or down; `holdfast remove HOST` sets it.
 redis_remove_member: "{{ remove_host | default('') }}"
 
-# Whether the removed member's data are deleted, too. They are kept otherwise.
+# Whether to also delete the removed member's data. By default, the data is kept.
 redis_remove_data: false
 
 # Rotation
 # --------
-# Phase that the verb `rotate` carries out; playbooks/rotate.yml sets it.
+# Phase that the `rotate` operation performs; playbooks/rotate.yml sets it.
 redis_rotation_phase: "{{ rotation_phase | default('added') }}"
 
-# Whether the controller that is at work on one is known to be dead; `holdfast rotate SECRET -e rotate_take_over=true` sets it.
+# Whether to break the lock of a rotation whose controller is known to be dead; `holdfast rotate SECRET -e rotate_take_over=true` sets it.
 redis_rotation_take_over: "{{ rotate_take_over | default(false) }}"
 
-# Whether certificates that are old get their successors; `holdfast rotate --due` sets it.
+# Whether to renew certificates that are due for renewal; `holdfast rotate --due` sets it.
 redis_rotation_due: "{{ rotate_due | default(false) }}"
 
-# Seconds within which programs have to give up connections from before they got the new value; then the rotation stops, and goes on when
-# it is run again.
+# Seconds for applications to close the connections that they opened before receiving the new password. On timeout, the rotation stops, and
+# resumes when rerun.
 redis_rotation_drain: 600

@@ -2,16 +2,16 @@
 groups:
   - name: redis
     rules:
-      # The exporter answers for a server that does not.
+      # The exporter stays up when the server is down.
       - alert: MemberDown
         expr: up{job="redis"} == 1 unless on (host) redis_up == 1
         for: 2m
         labels: {severity: critical, service: redis}
         annotations:
-          summary: "{{ $labels.job }} on {{ $labels.host }} has not answered for 2 minutes"
+          summary: "{{ $labels.job }} on {{ $labels.host }} has not responded for 2 minutes"
           runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#memberdown
 
-      # Also when no member reports the metric.
+      # Also fires when no member reports the metric.
       - alert: RedisPrimaryMissing
         expr: group(up{job="redis"}) unless on () (redis_instance_info{job="redis", role="master"} and on (job, host) up == 1)
         for: 1m

@@ -1,32 +1,32 @@
 ---
 argument_specs:
   main:
-    short_description: Form a Redis cluster or keep it as declared
+    short_description: Bootstrap or reconcile a Redis cluster
     description: The variables of defaults/main.yml, with their types.
     options:
       redis_group:
-        description: Inventory group that holds the members of this cluster.
+        description: Inventory group that contains the members of this cluster.
         type: str
         default: redis
       redis_members:
-        description: 'Hosts that are members: name, address, zone and fqdn each. By default those of redis_group.'
+        description: The member hosts, each with name, address, zone and fqdn. Defaults to the hosts in redis_group.
         type: list
         elements: dict
       redis_cluster_name:
-        description: Name by which clients ask the Sentinels for the cluster. It can't change once the cluster is formed.
+        description: Master name that clients use to query the Sentinels. It cannot be changed after the bootstrap.
         type: str
         default: site_name | default('holdfast')
       redis_topology:
-        description: 'sentinel: one primary with all data, its replicas, and Sentinels that replace it. cluster: the data
-          divided over several primaries with a replica each, six members in three zones at least. It can''t change once there
-          are data.'
+        description: 'sentinel: one primary with all data, its replicas, and Sentinels for failover. cluster: data sharded
+          across several primaries with one replica each, on at least six members in three zones. It cannot be changed once
+          there is data.'
         type: str
         choices:
           - sentinel
           - cluster
         default: sentinel
       redis_cluster_replicas:
-        description: Replicas of each primary when redis_topology is cluster. Members beyond that become further replicas.
+        description: Number of replicas for each primary when redis_topology is cluster. Additional members become extra replicas.
         type: int
         default: 1
       redis_server_port:
@@ -38,86 +38,85 @@ argument_specs:
         type: int
         default: 26379
       redis_bus_port:
-        description: Port by which members talk to each other when redis_topology is cluster.
+        description: Cluster bus port, used between members when redis_topology is cluster.
         type: int
         default: 16379
       redis_metrics_port:
-        description: Port of the exporter, which gives Redis' metrics. It runs where somebody asks, at sites with Prometheus.
+        description: Port of the Redis metrics exporter. The exporter runs only at sites with Prometheus.
         type: int
         default: 9121
       redis_maxmemory:
-        description: Memory that the data of each member may take.
+        description: Memory limit for the data on each member.
         type: str
         default: 512mb
       redis_maxmemory_policy:
-        description: What happens when the memory is full. allkeys-lru deletes what was not used for long, as a cache should;
-          noeviction refuses writes.
+        description: Eviction policy at the memory limit. allkeys-lru evicts the least recently used keys, which suits a cache;
+          noeviction rejects writes instead and loses no data.
         type: str
         default: allkeys-lru
       redis_appendfsync:
-        description: 'When the append-only file is brought to disk: everysec (a crash loses a second at most), always or no.'
+        description: 'When to sync the append-only file to disk: everysec (a crash loses at most one second), always or no.'
         type: str
         default: everysec
       redis_save:
-        description: When a snapshot is written, as seconds and changes, in turn.
+        description: RDB snapshot save points, as pairs of seconds and changes.
         type: str
         default: 3600 1 300 100 60 10000
       redis_min_replicas_to_write:
-        description: Replicas that have to be connected, or the primary takes no writes. With 0 a primary that is alone goes
-          on, and may lose all of that. 0 by default when redis_topology is cluster.
+        description: 'Number of connected replicas that the primary needs to accept writes. With 0, an isolated primary keeps
+          accepting writes and can lose all of them. Defaults to 0 when redis_topology is cluster: a partitioned primary stops
+          by itself, and with one replica per shard, losing a zone must not stop writes.'
         type: int
         default: 1
       redis_min_replicas_max_lag:
-        description: Seconds after which a replica that says nothing does not count. A primary that is cut off may lose the
-          writes of this time and two seconds more.
+        description: Seconds without an acknowledgment before a replica no longer counts as connected. A partitioned primary
+          can lose the writes of this period plus two seconds, because it counts full seconds and checks once per second.
         type: int
         default: 5
       redis_down_after:
-        description: Milliseconds without an answer after which a Sentinel, or the other members of a cluster, take a member
-          for down.
+        description: Milliseconds without a reply before a Sentinel, or the other Redis Cluster nodes, consider a member down.
         type: int
         default: 5000
       redis_failover_timeout:
-        description: Milliseconds that the steps of a failover may take.
+        description: Timeout for the steps of a failover, in milliseconds.
         type: int
         default: 30000
       redis_guard_lag:
-        description: Bytes that a replica may be behind when another member has to stop.
+        description: Maximum replication lag of a replica, in bytes, at which the guard still allows another member to stop.
         type: int
         default: 1048576
       redis_settings:
-        description: Other settings of redis.conf, by name. Those that a running server can change need no restart; what the
-          cluster stands on is refused.
+        description: Other redis.conf directives, by name. Runtime-configurable directives need no restart. Directives that
+          the cluster depends on are rejected.
         type: dict
         default: {}
       redis_users:
-        description: What applications log in with, by name, as P(holdfast.platform.redis_users#lookup) takes them.
+        description: Application users, by name, in the format of P(holdfast.platform.redis_users#lookup).
         type: dict
         no_log: false
         default: {}
       redis_admin_passwords:
-        description: Passwords of the administrator that may be in force; the first is today's. By default the site's secret
-          redis/admin.
+        description: Candidate passwords of the administrator, with the current one first. Defaults to the site's secret redis/admin.
         type: list
         elements: str
         no_log: true
       redis_replica_password:
-        description: Password with which replicas log in at their primary.
+        description: Password that replicas use to authenticate to their primary.
         type: str
         no_log: true
         default: lookup('holdfast.platform.secret', 'redis/replica')
       redis_sentinel_password:
-        description: Password with which Sentinels log in at servers and at each other.
+        description: Password that Sentinels use to authenticate to servers and to each other.
         type: str
         no_log: true
         default: lookup('holdfast.platform.secret', 'redis/sentinel')
       redis_etcd_endpoints:
-        description: Base URLs of the etcd members, where the lock lies that lets one member at a time stop. By default those
-          of the group etcd, if the site has one.
+        description: Base URLs of the etcd members. etcd holds the lock that allows only one member to stop at a time. Defaults
+          to the hosts in the etcd group, if the site has one.
         type: list
         elements: str
       redis_etcd_user:
-        description: User in etcd with which a run takes the lock of this cluster.
+        description: The etcd user that acquires this cluster's lock.
         type: str
         default: lookup('holdfast.platform.user', 'redis/etcd', 'redis')
       redis_etcd_password:
@@ -126,30 +125,30 @@ argument_specs:
         no_log: true
         default: lookup('holdfast.platform.secret', 'redis/etcd')
       redis_etcd_prefix:
-        description: Prefix of the keys of redis_etcd_user in etcd.
+        description: Key prefix of redis_etcd_user in etcd.
         type: str
         default: /holdfast/redis/
       redis_backup_repositories:
-        description: 'Where copies go: name, address, port, user, known_hosts and every (seconds between two copies) of each
-          store. An empty list makes no backups. By default the site''s backup stores.'
+        description: Backup repositories, each with name, address, port, user, known_hosts and every (the backup interval in
+          seconds). An empty list disables backups. Defaults to the site's backup stores.
         type: list
         elements: dict
       redis_backup_passphrase:
-        description: Passphrase that encrypts the copies.
+        description: Passphrase that encrypts the backups.
         type: str
         no_log: true
         default: lookup('holdfast.platform.secret', 'redis/backup')
       redis_backup_ssh_key:
-        description: Private key with which the members log in to the backup stores.
+        description: Private key that the members use to log in to the backup stores.
         type: str
         no_log: true
         default: lookup('holdfast.platform.secret', 'redis/backup_ssh')
       redis_backup_calendar:
-        description: When a copy is made, as systemd.time(7) writes it.
+        description: Backup schedule, as a systemd.time(7) calendar expression.
         type: str
         default: hourly
       redis_backup_keep:
-        description: How many copies are kept of each period.
+        description: Number of backups to keep for each period.
         type: dict
         default:
           hourly: 24
@@ -157,19 +156,19 @@ argument_specs:
           weekly: 4
           monthly: 12
       redis_restore_time:
-        description: 'Copy that the verb restore takes: its id, or a time (the newest copy before it); empty is the newest.'
+        description: 'Backup to restore: a backup ID, or a time (the latest backup before it). An empty string selects the latest backup.'
         type: str
         default: ''
       redis_remove_member:
-        description: Member that the verb remove takes out of the cluster, dead or alive; holdfast remove HOST sets it.
+        description: Member that the remove operation removes from the cluster, whether it is up or down; holdfast remove HOST sets it.
         type: str
         default: remove_host | default('')
       redis_remove_data:
-        description: Whether the removed member's data are deleted, too. They are kept otherwise.
+        description: Whether to also delete the removed member's data. By default, the data is kept.
         type: bool
         default: false
       redis_rotation_phase:
-        description: Phase that the verb rotate carries out.
+        description: Phase that the rotate operation performs.
         type: str
         choices:
           - added
@@ -179,39 +178,40 @@ argument_specs:
           - retired
         default: added
       redis_rotation_take_over:
-        description: Whether the controller that is at work on a rotation is known to be dead.
+        description: Whether to break the lock of a rotation whose controller is known to be dead.
         type: bool
         default: false
       redis_rotation_due:
-        description: Whether certificates that are old get their successors.
+        description: Whether to renew certificates that are due for renewal.
         type: bool
         default: false
       redis_rotation_drain:
-        description: Seconds within which programs have to give up connections from before they got the new value.
+        description: Seconds for applications to close the connections that they opened before receiving the new password.
+          On timeout, the rotation stops, and resumes when rerun.
         type: int
         default: 600
   verify:
     short_description: Check a Redis cluster
-    description: Writes one key, which expires. Takes the variables of the entry point main.
+    description: Writes one key, which expires. Takes the variables of the main entry point.
     options: {}
   rotate:
-    short_description: The cluster's part in the rotation of its secrets
-    description: Takes the variables of the entry point main. Can be run any number of times.
+    short_description: Perform a rotation phase on a Redis cluster
+    description: Takes the variables of the main entry point. Safe to rerun.
     options: {}
   backup:
-    short_description: Copy a Redis cluster now
-    description: Takes the variables of the entry point main. What the timer on the members does every hour. Of shards a copy
-      has all slots.
+    short_description: Back up a Redis cluster now
+    description: Takes the variables of the main entry point. Takes the same backup as the hourly timer on the members. A Redis
+      Cluster backup includes all slots.
     options: {}
   restore:
-    short_description: Bring a Redis cluster back from a copy
-    description: Takes the variables of the entry point main. All members at once; their old data are kept aside.
+    short_description: Restore a Redis cluster from a backup
+    description: Takes the variables of the main entry point. Restores all members at once, and keeps their previous data.
     options: {}
   upgrade:
-    short_description: Bring the packages of a Redis cluster to their newest versions
-    description: Takes the variables of the entry point main. A copy first, then one member at a time, the primary last.
+    short_description: Upgrade the packages of a Redis cluster to their latest versions
+    description: Takes the variables of the main entry point. Takes a backup, then upgrades one member at a time, with the primary last.
     options: {}
   remove:
-    short_description: Take a member out of a Redis cluster
-    description: Takes the variables of the entry point main. The member may be dead, or gone from the inventory.
+    short_description: Remove a member from a Redis cluster
+    description: Takes the variables of the main entry point. The member may be down, or no longer in the inventory.
     options: {}

@@ -1,24 +1,24 @@
 ---
 title: Redis
 panels:
-  - title: Replicas that a member feeds
-    shows: Only a primary has any. Where nobody has one, the data are in one place alone.
+  - title: Connected replicas
+    shows: Only a primary has replicas. If no member has any, the data exists on one host only.
     unit: count
     query: max by (host) (redis_connected_slaves{zone=~"$zone"})
     site: true
   - title: Commands
-    shows: What programs ask. A fall to 0 with clients that are connected is an outage.
+    shows: Commands processed for applications. A drop to 0 while clients are connected is an outage.
     unit: rate
     query: sum by (host) (rate(redis_commands_processed_total{zone=~"$zone"}[5m]))
   - title: Memory
-    shows: At `redis_maxmemory` keys go, or writes are refused, as the policy says.
+    shows: At `redis_maxmemory`, Redis evicts keys or rejects writes, depending on the eviction policy.
     unit: bytes
     query: max by (host) (redis_memory_used_bytes{zone=~"$zone"})
-  - title: Keys that had to go
-    shows: Over 0, Redis is too small for what is kept in it.
+  - title: Evicted keys
+    shows: A value above 0 means that Redis has too little memory for its data.
     unit: rate
     query: sum by (host) (rate(redis_evicted_keys_total{zone=~"$zone"}[5m]))
   - title: Clients
-    shows: A jump is a program that forgets its connections, or one that starts anew all the time.
+    shows: A spike indicates an application that leaks connections or keeps restarting.
     unit: count
     query: max by (host) (redis_connected_clients{zone=~"$zone"})

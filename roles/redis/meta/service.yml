@@ -1,5 +1,5 @@
 ---
-# What the rest of the house knows of Redis with its Sentinels.
+# The descriptor of Redis and Sentinel, for the rest of the collection.
 tier: data
 kind: replicated
 after: [etcd]

@@ -1,6 +1,6 @@
 ---
-# The primary makes the copy, of shards the primary of slot 0 that of all; the others leave it to it.
-- name: Copy the cluster
+# Only the primary takes the backup. In a Redis Cluster, the primary of slot 0 backs up all shards.
+- name: Back up the cluster
   ansible.builtin.import_role:
     name: holdfast.platform._common
     tasks_from: copied.yml

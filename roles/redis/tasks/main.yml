@@ -8,24 +8,24 @@
     service: redis
     effects: "{{ {__redis_unit: 'reload'} | combine({} if __redis_shards else {__redis_sentinel_unit: 'restart'}) }}"
 
-- name: Configure
+- name: Configure Redis
   ansible.builtin.import_tasks: main/configure.yml
 
-- name: Run the cluster
+- name: Deploy the cluster
   module_defaults:
     holdfast.platform.redis_member: "{{ __redis_member_access }}"
     holdfast.platform.redis_shards: "{{ __redis_cluster_access }}"
     holdfast.platform.redis_state: "{{ __redis_member_access }}"
   block:
-    - name: Ask the live cluster about this member
+    - name: Check the membership status of this host
       holdfast.platform.redis_member:
       register: __redis_member
 
-    - name: Form the cluster
+    - name: Bootstrap the cluster
       ansible.builtin.include_tasks: main/form.yml
       when: __redis_member.standing == 'unformed' and (__redis_member.asked or __redis_elsewhere | length == 0)
 
-    - name: Run the member
+    - name: Start or restart the member
       holdfast.platform.member:
         service: redis
         units: "{{ __redis_units }}"
@@ -34,8 +34,8 @@
         guard: "{{ __redis_guard }}"
       register: __redis_run
 
-    # Members that restarted have handed over, so that a zone may have too many primaries now.
-    - name: Make the shards whole
+    # Restarts cause switchovers, so one zone may now have too many primaries.
+    - name: Reconcile the shards
       holdfast.platform.redis_shards:
       when: __redis_shards and (__redis_changes | select('true') | length > 0)
       run_once: true
@@ -49,8 +49,8 @@
       holdfast.platform.redis_state:
         settings: "{{ __redis_dynamic }}"
 
-    # The timer waits for the next full hour.
-    - name: Make the first copy
+    # The timer does not fire until the next full hour.
+    - name: Take the initial backup
       holdfast.platform.restic:
         settings: "{{ __redis_backup }}/settings.json"
         state: begun

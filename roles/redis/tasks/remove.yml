@@ -1,12 +1,12 @@
 ---
-- name: Go on with whoever answers
+- name: Continue with the reachable members only
   ansible.builtin.import_role:
     name: holdfast.platform._common
     tasks_from: leaving.yml
   vars: {leaving_key: redis_remove_member}
 
-# A primary hands over first.
-- name: Stop it on its host
+# A primary switches over first.
+- name: Stop the member to be removed
   holdfast.platform.member:
     service: redis
     units: "{{ __redis_units }}"
@@ -14,7 +14,7 @@
     guard: "{{ __redis_guard }}"
   when: inventory_hostname == redis_remove_member
 
-- name: Let the Sentinels of the others forget it
+- name: Remove the member from the other Sentinels
   holdfast.platform.redis_forget:
     name: "{{ redis_remove_member }}"
   module_defaults:
@@ -23,7 +23,7 @@
   run_once: true
   register: __redis_forgotten
 
-- name: Let the other members of the cluster forget it
+- name: Remove the member from the other Redis Cluster nodes
   holdfast.platform.redis_shards:
     state: forgotten
     name: "{{ redis_remove_member }}"
@@ -33,25 +33,25 @@
   run_once: true
   register: __redis_parted
 
-- name: Make sure that the name was one
+- name: Check that the removed name was a member
   ansible.builtin.assert:
     that: __redis_left.changed or redis_remove_member in __redis_names
     fail_msg: >-
-      redis_remove_member is {{ redis_remove_member }}, which neither the inventory nor the Sentinels know; nothing was done. Known:
+      redis_remove_member is {{ redis_remove_member }}, which is unknown to both the inventory and the Sentinels; nothing was changed. Known members:
       {{ __redis_names | sort | join(', ') }}
     quiet: true
   run_once: true
   vars: &left
     __redis_left: "{{ __redis_parted if __redis_shards else __redis_forgotten }}"
 
-- name: Delete its data
+- name: Delete the removed member's data
   ansible.builtin.file:
     path: "{{ item }}"
     state: absent
   loop: ["{{ __redis_data }}", "{{ __redis_sentinel_data }}"]
   when: [inventory_hostname == redis_remove_member, redis_remove_data | bool]
 
-- name: Record what was done
+- name: Record the removal in the audit log
   ansible.builtin.set_fact:
     recorded_figures: # noqa: var-naming[no-role-prefix]
       member: "{{ redis_remove_member }}"

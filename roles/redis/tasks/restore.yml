@@ -1,19 +1,19 @@
 ---
-# Everything is fetched, checked and made ready beside the running members; then all of them change at once. A run that was cut
-# off is run again from its beginning.
-- name: Make sure that all members take part
+# The backup is downloaded, verified and staged while the members are running; then all members switch at once. An interrupted
+# restore starts over when rerun.
+- name: Check that all members are part of this run
   ansible.builtin.assert:
     that: __redis_absent | length == 0
     fail_msg: >-
-      {{ __redis_absent | join(', ') }} does not take part in this run. A cluster is restored on all its members at once: bring them back,
-      or take them out of the inventory.
+      {{ __redis_absent | join(', ') }} is not part of this run. A restore must run on all members at once: make the missing members available,
+      or remove them from the inventory.
     quiet: true
   vars:
     __redis_absent: "{{ __redis_names | difference(ansible_play_hosts) }}"
   run_once: true
   any_errors_fatal: true
 
-- name: Choose the copy
+- name: Select the backup
   holdfast.platform.restic:
     settings: "{{ __redis_backup }}/settings.json"
     state: chosen
@@ -22,8 +22,8 @@
   any_errors_fatal: true
   register: __redis_chosen
 
-# The Sentinels' files name a primary; so the same member leads afterwards. Where no host has any, the first one does.
-- name: Ask whom the Sentinels watch
+# The primary in the Sentinels' files remains the primary after the restore. If no host has such a file, the first member is used.
+- name: Look up the primary that the Sentinels monitor
   holdfast.platform.redis_member:
     anew: true
   module_defaults:
@@ -34,13 +34,13 @@
   any_errors_fatal: true
   register: __redis_watched
 
-- name: Remember when it began
+- name: Record the start time
   ansible.builtin.set_fact:
     __redis_begin: "{{ now(utc=true).timestamp() }}"
     __redis_token: "{{ now(utc=true).strftime('%Y%m%dT%H%M%S') }}"
   run_once: true
 
-- name: Bring the cluster back
+- name: Restore the cluster
   module_defaults:
     holdfast.platform.redis_restore:
       settings: "{{ __redis_backup }}/settings.json"
@@ -56,7 +56,7 @@
     holdfast.platform.redis_member: "{{ __redis_member_access }}"
     holdfast.platform.redis_shards: "{{ __redis_cluster_access }}"
     holdfast.platform.redis_state: "{{ __redis_member_access }}"
-    # All start anew, with the files as they are.
+    # All members start from stopped, with their current files.
     holdfast.platform.member:
       service: redis
       units: "{{ __redis_units }}"
@@ -65,8 +65,8 @@
       restoring: true
   any_errors_fatal: true
   block:
-    # Shards are a new cluster. Who leads which slots follows from the copy and the zones, whoever led before.
-    - name: Plan who begins as what
+    # A Redis Cluster is restored as a new cluster. The backup and the zones determine the primaries, regardless of their previous roles.
+    - name: Plan the role of each member
       holdfast.platform.redis_restore:
         state: planned
         members: "{{ __redis_addresses }}"
@@ -76,7 +76,7 @@
       run_once: true
       register: __redis_planned
 
-    - name: Make the new data, and try all that could fail later
+    - name: Run the preflight checks and stage the restored data
       holdfast.platform.redis_restore:
         state: prepared
         file: "{{ __redis_planned.plan[inventory_hostname].file }}"
@@ -84,15 +84,15 @@
         nodes: "{{ __redis_planned.plan[inventory_hostname].nodes }}"
       register: __redis_prepared
 
-    # Hosts that never were members have neither users nor a Sentinel's file.
-    - name: Write what the members begin with
+    # New hosts have neither an ACL file nor a Sentinel configuration.
+    - name: Write the initial files of the members
       holdfast.platform.redis_member:
         anew: true
         primary: "{{ __redis_planned.leaders | first }}"
         directories: {server: "{{ __redis_prepared.place }}", sentinel: "{{ __redis_sentinel_data }}"}
       when: not ansible_check_mode
 
-    - name: Note when clients lose the cluster
+    - name: Record the start of the outage
       ansible.builtin.set_fact:
         __redis_outage: "{{ now(utc=true).timestamp() }}"
       run_once: true
@@ -101,23 +101,23 @@
       holdfast.platform.redis_restore:
         state: swapped
 
-    # Before its replicas, and before the Sentinels could take it for lost.
+    # Start the primary before its replicas, and before the Sentinels can mark it as down.
     - name: Start the primary
       holdfast.platform.member:
         units: ["{{ __redis_unit }}"]
       when: inventory_hostname in __redis_planned.leaders
 
-    # Before anybody follows it.
-    - name: Make sure that all keys of the copy are there
+    # Check before any replica syncs from the primary.
+    - name: Verify that all keys of the backup were loaded
       holdfast.platform.redis_restore:
         state: counted
         count: "{{ __redis_prepared.count }}"
       when: inventory_hostname in __redis_planned.leaders and not ansible_check_mode
 
-    - name: Start all
+    - name: Start all members
       holdfast.platform.member:
 
-    - name: Wait until the shards are whole
+    - name: Wait until the shards are healthy
       holdfast.platform.redis_shards:
       when: __redis_shards and not ansible_check_mode
       run_once: true
@@ -127,7 +127,7 @@
         settings: "{{ __redis_dynamic }}"
       when: not ansible_check_mode
 
-- name: Record what was done
+- name: Record the restore in the audit log
   ansible.builtin.set_fact:
     recorded_figures: # noqa: var-naming[no-role-prefix]
       copy: "{{ __redis_chosen.chosen.id[:8] }}"
@@ -139,7 +139,7 @@
       bytes: "{{ __redis_planned.figures.bytes | default('') }}"
   run_once: true
 
-- name: Say what was done
+- name: Show the restore summary
   ansible.builtin.debug:
     var: recorded_figures
   run_once: true

@@ -1,22 +1,22 @@
 ---
-# What the servers accept, and what the members use among themselves, follows from the versions of the secrets: in the middle of a
-# rotation a user has two passwords.
-- name: Keep other controllers out
+# The secret versions determine which passwords the servers accept and which the members use internally. During a rotation, a user
+# has two passwords.
+- name: Lock out other controllers
   holdfast.platform.rotation:
     state: fenced
     owner: redis
     take_over: "{{ redis_rotation_take_over }}"
   when: __redis_rotating | length > 0
 
-- name: Follow the site's CA and the backup stores
+- name: Apply CA and backup store key changes
   ansible.builtin.include_tasks: main.yml
   when: __redis_follows
 
-- name: Use the new values among the members
+- name: Switch the members to the new passwords
   ansible.builtin.import_tasks: main/configure.yml
   when: __redis_rotating | length > 0 and redis_rotation_phase == 'switched'
 
-- name: Let the exporter log in with its new password
+- name: Restart the exporter with its new password
   holdfast.platform.member:
     service: redis
     units: ["{{ __redis_exporter }}"]
@@ -24,15 +24,15 @@
     bundles: [redis]
   when: "__redis_exported and 'redis/metrics' in __redis_rotating and redis_rotation_phase == 'switched'"
 
-- name: Accept what is used now and next
+- name: Enable both the current and the new Redis passwords
   holdfast.platform.redis_state:
     settings: "{{ __redis_dynamic }}"
   module_defaults:
     holdfast.platform.redis_state: "{{ __redis_member_access }}"
   when: __redis_rotating | length > 0 and redis_rotation_phase in ['added', 'switched', 'retired']
 
-# The repositories know both passphrases before the members use the new one, and the old one until they all do.
-- name: Open the repositories of the backups with what is used now and next
+# The repositories accept both passphrases before any member uses the new one, and keep the old one until all members have switched.
+- name: Update the passphrases of the backup repositories
   holdfast.platform.restic_keys:
     service: redis
     settings: "{{ __redis_backup }}/settings.json"
@@ -40,7 +40,7 @@
   when: "'redis/backup' in __redis_rotating and __redis_backups"
   throttle: 1
 
-- name: Try the members' own new values from here
+- name: Test the new internal passwords from this host
   holdfast.platform.credentials:
     state: accepted
     credentials: "{{ __redis_new }}"
@@ -48,8 +48,8 @@
   vars:
     __redis_new: "{{ lookup('holdfast.platform.credentials', __redis_own_credentials, phase='verified', version='next') }}"
 
-# A connection does not tell which password it came with, but when it came: those from before the programs were told have the old one.
-- name: Wait until connections of before are gone
+# Redis reports a connection's age but not its password. Connections opened before the applications were updated used the old one.
+- name: Wait until the old connections are closed
   holdfast.platform.redis_clients:
     since: "{{ __redis_leaving }}"
     timeout: "{{ redis_rotation_drain }}"
@@ -60,7 +60,7 @@
   vars:
     __redis_leaving: "{{ lookup('holdfast.platform.redis_users', redis_users, drained=true) }}"
 
-- name: Make sure that the members' own old values are refused
+- name: Verify that the old internal passwords are rejected
   holdfast.platform.credentials:
     state: refused
     credentials: "{{ __redis_old }}"

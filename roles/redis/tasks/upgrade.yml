@@ -1,12 +1,12 @@
 ---
-# Newest packages: a copy of the data first, then the followers, the primary last, one at a time. Run again, it goes on where it was cut off.
-- name: Make sure that the cluster is whole
+# Rolling upgrade to the latest packages: a backup first, then the replicas, then the primary. An interrupted upgrade resumes when rerun.
+- name: Check that the cluster is healthy
   holdfast.platform.redis_health:
   module_defaults:
     holdfast.platform.redis_health: "{{ __redis_access }}"
   run_once: true
 
-- name: Upgrade member by member
+- name: Upgrade one member at a time
   module_defaults:
     holdfast.platform.upgrade:
       service: redis
@@ -14,20 +14,20 @@
       units: "{{ __redis_units }}"
       guard: "{{ __redis_guard }}"
   block:
-    - name: Fetch what is due
+    - name: Download the pending packages
       holdfast.platform.upgrade:
         state: fetched
-      any_errors_fatal: true # or the members that can would go ahead, and the cluster would have two versions
+      any_errors_fatal: true # otherwise the other members would continue, and the cluster would run two versions
       register: __redis_due
 
-    # A newer version writes its data so that the older one can't read them: there is no way back but a copy.
-    - name: Copy the cluster before its packages change
+    # An older version cannot read the data files of a newer one, so the only rollback is a restore.
+    - name: Back up the cluster before the upgrade
       ansible.builtin.include_tasks: backup.yml
       when: [__redis_backups, __redis_newer | length > 0]
       vars:
         __redis_newer: "{{ ansible_play_hosts | map('extract', hostvars, ['__redis_due', 'packages']) | select('defined') | flatten }}"
 
-    - name: Upgrade the followers, then the primary
+    - name: Upgrade the replicas, then the primary
       ansible.builtin.import_role:
         name: holdfast.platform._common
         tasks_from: upgraded.yml
@@ -35,7 +35,7 @@
         upgraded_leads: "{{ __redis_due.leads }}"
         upgraded_members: "{{ redis_members | map(attribute='name') }}"
 
-- name: Spread the primaries over the zones again
+- name: Rebalance the primaries across zones
   holdfast.platform.redis_shards:
   module_defaults:
     holdfast.platform.redis_shards: "{{ __redis_cluster_access }}"

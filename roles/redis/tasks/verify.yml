@@ -1,14 +1,14 @@
 ---
-- name: Tell everything that is wrong
+- name: Run all checks and report every problem
   block:
-    # A write through the Sentinels and reads at every member, over TLS, as a client does it; from each member.
+    # Each member acts as a client over TLS: it writes to the primary that the Sentinels report, and reads from every member.
     - name: Check the cluster
       holdfast.platform.redis_health:
       module_defaults:
         holdfast.platform.redis_health: "{{ __redis_access }}"
   always:
-    # One member asks for all: the repositories are the same. The timer of each member is a unit that base watches.
-    - name: Check the copies
+    # All members use the same repositories, so one check is enough. The base role monitors each member's timer unit.
+    - name: Check the backups
       holdfast.platform.restic:
         settings: "{{ __redis_backup }}/settings.json"
         state: verified

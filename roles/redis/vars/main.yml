@@ -1,5 +1,5 @@
 ---
-# What this role calls things on the distributions that it knows.
+# Package and unit names on the supported distributions.
 __redis_shards: "{{ redis_topology == 'cluster' }}"
 __redis_packages: >-
   {{ ['redis-server', 'restic', 'openssh-client'] + ([] if __redis_shards else ['redis-sentinel'])
@@ -14,13 +14,13 @@ __redis_units: >-
   {{ [__redis_unit] + ([] if __redis_shards else [__redis_sentinel_unit]) + ([__redis_backup_timer] if __redis_backups else [])
   + ([__redis_exporter] if __redis_exported else []) }}
 
-# Which unit runs which package; the programs themselves are in redis-tools.
+# The unit that each package affects. The binaries are in redis-tools.
 __redis_package_units: >-
   {{ {'redis-tools': __redis_unit, 'redis-server': __redis_unit}
   | combine({} if __redis_shards else {'redis-sentinel': __redis_sentinel_unit})
   | combine({'restic': __redis_backup_timer} if __redis_backups else {}) }}
 
-# What the programs keep by themselves. Not the package's own directory: what a package made at its installation is never taken for a member.
+# Data directories. They differ from the package's default, so that files created during installation are never mistaken for a member's data.
 __redis_data: /var/lib/redis/holdfast
 __redis_sentinel_data: /var/lib/redis/sentinel
 __redis_pki: /etc/holdfast/pki/redis
@@ -28,24 +28,24 @@ __redis_programs: /usr/local/lib/holdfast/redis
 __redis_backup: /etc/holdfast/backup/redis
 __redis_sources: "{{ role_path }}/../../plugins/module_utils"
 __redis_interpreter: "#!/usr/bin/python3\n"
-# What comes before a start works in the server's own directories. Its unit lets it run nothing but itself, so root starts that, without root's rights.
+# Pre-start commands work in the server's directories. The unit can execute only the server, so they start as root and drop privileges.
 __redis_as_redis: /usr/bin/setpriv --reuid redis --regid redis --clear-groups
 
 __redis_files: "{{ __redis_own_files | combine(__redis_backup_declared | holdfast.platform.backup_files) }}"
 __redis_own_files:
   /etc/redis/holdfast.conf: {mode: "0640", group: redis, unit: "{{ __redis_unit }}", effect: restart}
-  # A running server is told by the module redis_state. It holds a password.
+  # The redis_state module applies these settings to a running server. The file contains a password.
   /etc/redis/holdfast-running.conf: {mode: "0600", owner: redis, group: redis, unit: "{{ __redis_unit }}", effect: none}
   /etc/redis/holdfast-sentinel.conf:
     {mode: "0640", group: redis, unit: "{{ __redis_sentinel_unit }}", effect: restart, when: "{{ not __redis_shards }}"}
-  # Count from the next start on, and are worth none.
+  # These take effect at the next start, and do not justify a restart.
   /etc/systemd/system/redis-server.service.d/*: {unit: null, effect: none}
   /etc/systemd/system/redis-sentinel.service.d/*: {unit: null, effect: none, when: "{{ not __redis_shards }}"}
   /etc/holdfast/redis/cli.env: {mode: "0600", effect: none}
   /etc/holdfast/redis/exporter.env: {mode: "0600", unit: "{{ __redis_exporter }}", effect: restart, when: "{{ __redis_exported }}"}
   /etc/systemd/system/prometheus-redis-exporter.service.d/*: {unit: "{{ __redis_exporter }}", effect: restart, when: "{{ __redis_exported }}"}
   /usr/local/lib/holdfast/redis/*: {mode: "0755", effect: none}
-  # The programs are the collection's own code: what is tested is what runs.
+  # The scripts are the collection's own source files, so the tested code is the deployed code.
   /usr/local/lib/holdfast/redis/snapshot:
     {mode: "0755", effect: none, content: "{{ __redis_interpreter ~ lookup('ansible.builtin.file', __redis_sources ~ '/_redis/snapshot.py') }}\n"}
   /usr/local/lib/holdfast/redis/data:
@@ -53,7 +53,7 @@ __redis_own_files:
 __redis_directories: >-
   {{ dict([__redis_data, __redis_sentinel_data] | product([{'owner': 'redis', 'group': 'redis', 'mode': '0700'}])) }}
 
-# Settings that a running server can't change (redis/src/config.c, IMMUTABLE_CONFIG).
+# Settings that cannot be changed at runtime (redis/src/config.c, IMMUTABLE_CONFIG).
 __redis_immutable:
   - aclfile
   - always-show-logo
@@ -88,7 +88,7 @@ __redis_immutable:
   - tcp-backlog
   - unixsocket
   - unixsocketperm
-# Where the server is and how it is reached: a change is a restart for all of them.
+# Listener, TLS and path settings. Changing any of them requires a restart.
 __redis_static:
   bind: "{{ __redis_self.address }} 127.0.0.1"
   port: 0
@@ -105,7 +105,7 @@ __redis_static:
   appenddirname: appendonlydir
   dbfilename: dump.rdb
 
-# What makes shards of servers, and what the running ones are told besides.
+# Redis Cluster settings: first the static ones, then the runtime-configurable ones.
 __redis_shards_static:
   cluster-enabled: "yes"
   cluster-config-file: nodes.conf
@@ -117,8 +117,8 @@ __redis_shards_running:
   cluster-require-full-coverage: "no"
   cluster-announce-ip: "{{ __redis_self.address }}"
 
-# A primary that was started anew sends its replicas everything, and takes no write before one has it: it must not wait long for the other.
-# What the site sets itself, before what it must not.
+# A restarted primary does a full sync and rejects writes until one replica has finished, so it must not wait long for the other replica.
+# The site's settings are merged before the reserved ones.
 __redis_running: >-
   {{ {'maxmemory': redis_maxmemory, 'maxmemory-policy': redis_maxmemory_policy, 'appendonly': 'yes', 'appendfsync': redis_appendfsync,
       'save': redis_save, 'min-replicas-to-write': redis_min_replicas_to_write, 'min-replicas-max-lag': redis_min_replicas_max_lag,
@@ -128,7 +128,7 @@ __redis_running: >-
   | combine(__redis_replicating, __redis_shards_running if __redis_shards else {}) }}
 __redis_replicating: {replica-announce-ip: "{{ __redis_self.address }}", masteruser: replica, masterauth: "{{ redis_replica_password }}"}
 
-# What a site can't set otherwise.
+# Settings that a site cannot override.
 __redis_reserved: >-
   {{ __redis_static | combine(__redis_replicating, __redis_shards_static | combine(__redis_shards_running) if __redis_shards else {}) }}
 
@@ -140,12 +140,12 @@ __redis_dynamic: "{{ __redis_running | dict2items | rejectattr('key', 'in', __re
 __redis_self: "{{ redis_members | selectattr('name', 'equalto', inventory_hostname) | first }}"
 __redis_names: "{{ redis_members | map(attribute='name') }}"
 
-# Members with a server of somebody else, whose data are to be the cluster's: `<host>/redis` in site_adopt.
+# Members with an existing unmanaged server whose data the cluster adopts: `<host>/redis` in site_adopt.
 __redis_adopted: >-
   {{ __redis_names | map('regex_replace', '$', '/redis') | intersect(site_adopt | default([]) | holdfast.platform.listed)
   | map('regex_replace', '/redis$', '') }}
 
-# Members that are not empty, or not part of this run. In check mode a new host lacks the certificate to ask them with: it would join them.
+# Members that have data or are not part of this run. In check mode, a new host has no certificate to query them; a real run would join them.
 __redis_elsewhere: >-
   {{ __redis_names | difference(ansible_play_hosts | map('extract', hostvars) | selectattr('__redis_member.standing', 'defined')
   | selectattr('__redis_member.standing', 'equalto', 'unformed') | map(attribute='inventory_hostname')) }}
@@ -156,7 +156,7 @@ __redis_sentinels: >-
   dict(__redis_names | zip(redis_members | holdfast.platform.endpoints(redis_sentinel_port) | map('regex_replace', '^https://', ''))) }}
 __redis_zones: "{{ dict(__redis_names | zip(redis_members | map(attribute='zone'))) }}"
 
-# Defaults of every module of this role.
+# Default parameters for all modules of this role.
 __redis_access: "{{ __redis_cluster_access | combine({'name': inventory_hostname}) }}"
 __redis_cluster_access:
   members: "{{ __redis_addresses }}"
@@ -176,10 +176,10 @@ __redis_member_access: >-
       'watch': {'quorum': redis_members | length // 2 + 1, 'down_after': redis_down_after, 'failover_timeout': redis_failover_timeout,
                 'user': 'sentinel', 'password': redis_sentinel_password}}) }}
 
-# All users with the passwords that are accepted today. What replicas and Sentinels need: redis.io, ACL rules for Sentinel and Replicas.
+# All users with their currently valid passwords. For replica and Sentinel permissions, see redis.io, ACL rules for Sentinel and Replicas.
 __redis_accounts: >-
   {{ lookup('holdfast.platform.redis_users', redis_users | combine(__redis_own_users, __redis_exporter_user if __redis_exported else {})) }}
-# It reads no key and no setting: among those are passwords.
+# The exporter cannot read keys or settings, which include passwords.
 __redis_exporter_user:
   holdfast-metrics:
     secret: redis/metrics
@@ -219,13 +219,13 @@ __redis_own_users:
       - +script|kill
     discovery: [+ping, +publish, +client|setname, +sentinel|is-master-down-by-addr]
 
-# The secrets whose rotation is at the phase that is carried out, and those that the members themselves log in with.
+# The secrets whose rotation is in the current phase, and the credentials that the members use internally.
 __redis_rotating: "{{ lookup('holdfast.platform.rotating', 'redis', redis_rotation_phase) }}"
 __redis_own_credentials: >-
   {{ [{'secret': 'redis/admin', 'user': 'holdfast'}, {'secret': 'redis/replica', 'user': 'replica'}, {'secret': 'redis/sentinel', 'user': 'sentinel'}]
   + ([{'secret': 'redis/metrics', 'user': 'holdfast-metrics'}] if __redis_exported else []) }}
 
-# Who may stop when: the members and the Sentinels are asked, and the cluster's lock lies in etcd.
+# The guard queries the members and Sentinels to decide whether a member can stop. The cluster lock is in etcd.
 __redis_certificate:
   ca: "{{ __redis_pki }}/ca.crt"
   certificate: "{{ __redis_pki }}/redis.crt"
@@ -244,7 +244,7 @@ __redis_guard:
     {{ __redis_certificate | combine({'endpoints': redis_etcd_endpoints | holdfast.platform.listed, 'user': redis_etcd_user, 'password': redis_etcd_password,
     'prefix': redis_etcd_prefix ~ 'guard/' ~ redis_cluster_name ~ '/'}) }}
 
-# What is copied, how, and where to.
+# The backup definition: source, method and repositories.
 __redis_backup_declared:
   service: redis
   title: Redis
@@ -258,7 +258,7 @@ __redis_backup_declared:
   calendar: "{{ redis_backup_calendar }}"
   keep: "{{ redis_backup_keep | holdfast.platform.typed('redis_backup_keep') }}"
 
-# Whether files change in this phase: certificates and trusted roots, those of the site's CA or all that are old, or keys for the backup stores.
+# Whether this phase changes files: certificates and trusted roots (for a site CA rotation or due renewals), or backup store keys.
 __redis_follows: >-
   {{ (redis_rotation_phase in ['added', 'switched', 'retired']
        and (lookup('holdfast.platform.rotating', 'pki', redis_rotation_phase)

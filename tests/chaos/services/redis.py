@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Redis with Sentinels: its client, its primary, what in sync means, and what its replication may lose."""
+"""Chaos tests for Redis with Sentinel: the client, primary discovery, the sync check and the data loss limits."""
 
 from __future__ import annotations
 
@@ -17,15 +17,15 @@ from tests.lab.machine import LabError
 
 CLI = "/usr/local/lib/holdfast/redis/cli"
 CLUSTER = "lab"
-#: Seconds after which a primary that was cut off takes no writes: min-replicas-max-lag, in whole seconds that must be
-#: exceeded, and it looks once a second (redis/src/replication.c, refreshGoodSlavesCount and replicationCron).
+#: Seconds until a partitioned primary rejects writes: it must exceed min-replicas-max-lag in full seconds, and checks
+#: once per second (redis/src/replication.c, refreshGoodSlavesCount and replicationCron).
 LAG = 5.0 + 1.0 + 1.0
-#: A zone that fails costs down-after (5 s) and an election; what was acknowledged meanwhile is lost.
+#: A zone failure takes down-after (5 s) plus an election. Writes acknowledged during that time are lost.
 ZONE = Limits(gap=10.0, loss=LAG)
 
 
 class Redis(Service):
-    """One cluster, a server and a Sentinel in each zone."""
+    """One cluster, with a server and a Sentinel in each zone."""
 
     name = "redis"
     client = Path(__file__).with_name("redis_client.py")
@@ -42,7 +42,7 @@ class Redis(Service):
     def _credential(self) -> tuple[str, str]:
         return self.lab.credential("redis/app_cache")
 
-    def prepare(self, host: str, run: str) -> Mapping[str, Any]:  # noqa: ARG002 - Python is all that it needs
+    def prepare(self, host: str, run: str) -> Mapping[str, Any]:  # noqa: ARG002 - the client needs only Python
         user, password = self._credential
         return {
             "run": run,
@@ -56,14 +56,14 @@ class Redis(Service):
         }
 
     def cli(self, host: str, command: str) -> str:
-        """What a member answers its administrator; empty when it does not."""
+        """Run redis-cli as the administrator. Returns an empty string if the member does not respond."""
         return self.lab.run(host, f"timeout 5 {CLI} {command} 2>/dev/null", check=False).strip()
 
     def told(self, host: str) -> str:
-        """Whom a member's Sentinel calls the primary; empty when it does not answer."""
+        """Return the primary according to a member's Sentinel, or an empty string if it does not respond."""
         address = self.cli(host, f"-s sentinel get-master-addr-by-name {CLUSTER}").split()
-        named = [member for member in self.members if address and self.lab.address(member) == address[0]]
-        return named[0] if named else ""
+        matches = [member for member in self.members if address and self.lab.address(member) == address[0]]
+        return matches[0] if matches else ""
 
     def info(self, host: str) -> dict[str, str]:
         lines = self.cli(host, "info replication").splitlines()
@@ -71,15 +71,15 @@ class Redis(Service):
 
     def leader(self) -> str:
         for host in self.members:
-            told = self.told(host)
-            if told and self.info(told).get("role") == "master":
-                return told
-        raise LabError("no Sentinel names a primary that says so itself")
+            reported = self.told(host)
+            if reported and self.info(reported).get("role") == "master":
+                return reported
+        raise LabError("no Sentinel reports a primary that confirms its role")
 
     def trouble(self) -> str:
-        told = {host: self.told(host) for host in self.members}
+        reported = {host: self.told(host) for host in self.members}
         facts = {host: self.info(host) for host in self.members}
-        return judge_members(told, facts, {host: self.lab.address(host) for host in self.members})
+        return judge_members(reported, facts, {host: self.lab.address(host) for host in self.members})
 
     def present(self, run: str) -> Mapping[str, Sequence[int]]:
         self.cli(self.leader(), f"wait {len(self.members) - 1} 10000")
@@ -90,18 +90,18 @@ class Redis(Service):
 
 
 def judge_members(told: Mapping[str, str], facts: Mapping[str, Mapping[str, str]], addresses: Mapping[str, str]) -> str:
-    """Why the cluster is not in sync; empty when it is. told: whom each Sentinel calls the primary; facts: of INFO."""
-    if silent := sorted(host for host, name in told.items() if not name):
-        return f"the Sentinels of {', '.join(silent)} do not answer"
+    """Return why the cluster is not in sync, or an empty string. told: each Sentinel's primary. facts: INFO fields."""
+    if unresponsive := sorted(host for host, name in told.items() if not name):
+        return f"the Sentinels of {', '.join(unresponsive)} are not responding"
     if len(set(told.values())) > 1:
         return f"the Sentinels disagree: {dict(told)}"
     leader = next(iter(told.values()))
-    for host, said in facts.items():
+    for host, fields in facts.items():
         if host == leader:
-            if said.get("role") != "master":
-                return f"{host} is to lead and does not"
-        elif said.get("master_host") != addresses[leader] or said.get("master_link_status") != "up":
-            return f"{host} does not follow {leader}"
+            if fields.get("role") != "master":
+                return f"{host} should be the primary but is not"
+        elif fields.get("master_host") != addresses[leader] or fields.get("master_link_status") != "up":
+            return f"{host} is not replicating from {leader}"
     return ""
 
 
@@ -114,7 +114,7 @@ class ZoneCut(faults.ZoneCut):
 
 
 class KillServer(faults.Kill):
-    """systemd starts it again before the Sentinels take it for lost, with all that it had acknowledged."""
+    """A server crash: systemd restarts it with all acknowledged writes, before the Sentinels mark it as down."""
 
     what = "kill -9 of the primary's server"
     limits = Limits(gap=10.0, loss=LAG)

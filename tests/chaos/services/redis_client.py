@@ -1,10 +1,11 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What writes to Redis: finds the primary through the Sentinels, or those of shards through any of them, over TLS, with
-the standard library alone.
+"""The Redis writer, which uses TLS and only the standard library.
 
-Runs on a host of the site, beside tests/chaos/writer.py; what it is told comes from services/redis.py.
+It discovers the primary through the Sentinels, or the primaries of a Redis Cluster through any node.
+
+Runs on a host of the site, next to tests/chaos/writer.py. Its settings come from services/redis.py.
 """
 
 from __future__ import annotations
@@ -18,7 +19,7 @@ import time
 from pathlib import Path
 from typing import Any
 
-#: What a server says that has not done it: it is a replica, has none itself, starts, or knows no such password.
+#: Errors that mean a write was not applied: the server is a replica, has no replica, is loading, or rejects the login.
 REFUSALS = (
     "MOVED",
     "CLUSTERDOWN",
@@ -34,20 +35,20 @@ REFUSALS = (
 
 
 class RefusedError(Exception):
-    """The server answered that it does not do it."""
+    """The server rejected the command."""
 
 
-#: Over so many keys the numbers are spread where there are shards: some are in each of them.
+#: In a Redis Cluster, writes are spread over this many keys, so that every shard receives some.
 KEYS = 24
 
 
 class Client:
-    """A connection to whom the Sentinels call the primary, or to each primary of shards.
+    """A connection to the primary that the Sentinels report, or to each primary of a Redis Cluster.
 
-    settings: sentinels (addresses), sentinel_port and cluster, or shards (addresses of members) and port; name (that
-    certificates prove), ca, timeout, run, and credentials: a file with user and password, read anew for each
-    connection, or the two themselves. With lifetime, the least and the most seconds, it connects anew after some time
-    between them, as the connections of a pool do.
+    settings: sentinels (addresses), sentinel_port and cluster, or shards (member addresses) and port; name (which the
+    certificates must match), ca, timeout, run, and credentials: the user and password, or a file with both that is
+    reread for each connection. With lifetime (minimum and maximum seconds), the client reconnects after a random time
+    in that range, like a connection pool.
     """
 
     def __init__(self, settings: dict[str, Any]) -> None:
@@ -57,10 +58,10 @@ class Client:
         self.open()
 
     def open(self) -> None:
-        """Find the primary, and connect; with shards to anybody, who says where else."""
+        """Discover the primary and connect. In a Redis Cluster, connect to any node and follow its redirections."""
         self.links: dict[tuple[str, int], tuple[ssl.SSLSocket, Any]] = {}
-        given = self.settings["credentials"]
-        self.credentials = json.loads(Path(given).read_text(encoding="utf-8")) if isinstance(given, str) else given
+        source = self.settings["credentials"]
+        self.credentials = json.loads(Path(source).read_text(encoding="utf-8")) if isinstance(source, str) else source
         lifetime = self.settings.get("lifetime")
         self.until = time.monotonic() + random.uniform(*lifetime) if lifetime else math.inf  # noqa: S311
         if "shards" not in self.settings:
@@ -76,39 +77,39 @@ class Client:
         raise OSError(str(reason))
 
     def discover(self) -> tuple[str, int]:
-        """Ask one Sentinel after the other."""
+        """Query the Sentinels in turn for the primary's address."""
         reasons = []
         for host in self.settings["sentinels"]:
             try:
                 self.connect(host, self.settings["sentinel_port"])
                 try:
-                    found = self.call("SENTINEL", "GET-MASTER-ADDR-BY-NAME", self.settings["cluster"])
+                    address = self.call("SENTINEL", "GET-MASTER-ADDR-BY-NAME", self.settings["cluster"])
                 finally:
                     self.close()
-                return found[0].decode(), int(found[1])
+                return address[0].decode(), int(address[1])
             except (OSError, RefusedError) as error:
                 reasons.append(f"{host}: {error}")
         raise OSError("; ".join(reasons))
 
     def connect(self, host: str, port: int) -> None:
-        """Connect and log in, unless that is done."""
+        """Connect and authenticate, or reuse an existing connection."""
         if (host, port) in self.links:
             self.stream, self.file = self.links[host, port]
             return
-        plain = socket.create_connection((host, port), self.settings["timeout"])
-        self.stream = self.tls.wrap_socket(plain, server_hostname=self.settings["name"])
+        tcp_socket = socket.create_connection((host, port), self.settings["timeout"])
+        self.stream = self.tls.wrap_socket(tcp_socket, server_hostname=self.settings["name"])
         self.file = self.stream.makefile("rb")
         self.links[host, port] = self.stream, self.file
         self.call("AUTH", self.credentials["user"], self.credentials["password"])
 
     def call(self, *words: str) -> Any:
-        """The reply to a command."""
+        """Send a command and return its reply."""
         parts = [word.encode() for word in words]
         self.stream.sendall(b"*%d\r\n" % len(parts) + b"".join(b"$%d\r\n%s\r\n" % (len(p), p) for p in parts))
         return self.reply()
 
     def reply(self) -> Any:
-        """One reply; raises RefusedError for an error, OSError when there is none."""
+        """Read one reply. Raises RefusedError for an error reply, and OSError if there is no reply."""
         line = self.file.readline()
         if not line.endswith(b"\r\n"):
             raise OSError("the server closed the connection")
@@ -122,7 +123,7 @@ class Client:
         return rest
 
     def write(self, number: int) -> None:
-        """Write one number; returns when the primary has acknowledged it."""
+        """Write one number, and return when the primary has acknowledged it."""
         if time.monotonic() > self.until:
             self.close()
             self.open()
@@ -142,14 +143,14 @@ class Client:
                 self.places[key] = host, int(port)
             else:
                 return
-        raise RefusedError("MOVED again and again")
+        raise RefusedError("MOVED too many times")
 
     def refused(self, error: Exception) -> bool:
-        """Whether the write has certainly not happened."""
+        """Return whether the write was definitely not applied."""
         return isinstance(error, RefusedError) and str(error).startswith(REFUSALS)
 
     def close(self) -> None:
-        """End the connections."""
+        """Close the connections."""
         for stream, file in self.links.values():
             file.close()
             stream.close()
