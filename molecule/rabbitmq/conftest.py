@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The cluster, as this scenario's tests use it."""
+"""The cluster fixture for this scenario's tests."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ from tests.integration.conftest import ROOT, RunningLab
 from tests.waiting import eventually
 
 MEMBERS = ("data-a1", "data-b1", "data-c1")
-#: Leaves what a host has that never had the service, packages aside.
+#: Resets a host as if it never had the service, except for the packages.
 EMPTY = (
     "systemctl disable -q --now rabbitmq-server holdfast-backup-rabbitmq.timer;"
     " rm -rf /var/lib/rabbitmq/mnesia/* /var/lib/holdfast/{rabbitmq,backup/rabbitmq} /etc/rabbitmq/*"
@@ -24,38 +24,38 @@ EMPTY = (
 
 
 class Cluster(RabbitMQ):
-    """The cluster of a running lab, with what tests do to it."""
+    """The cluster of a running lab, with test helpers."""
 
     def play(self, name: str, *options: str) -> subprocess.CompletedProcess[str]:
-        """Run one of the site's playbooks, for RabbitMQ alone."""
+        """Run a site playbook for RabbitMQ only."""
         return self.lab.play(ROOT / "playbooks" / f"{name}.yml", "--tags", "rabbitmq", *options)
 
     def send(self, queue: str, *texts: str, host: str = MEMBERS[0]) -> None:
-        """Send messages to a queue, as the administrator."""
+        """Publish messages to a queue as the administrator."""
         for text in texts:
-            kept = {"properties": {"delivery_mode": 2}, "payload_encoding": "string"}
-            body = {**kept, "routing_key": queue, "payload": text}
+            persistent = {"properties": {"delivery_mode": 2}, "payload_encoding": "string"}
+            body = {**persistent, "routing_key": queue, "payload": text}
             assert self.api(host, "/exchanges/app/amq.default/publish", "POST", body) == {"routed": True}
 
     def take(self, queue: str, host: str = MEMBERS[0]) -> list[str]:
-        """Take all messages out of a queue."""
-        wish = {"count": 100000, "ackmode": "ack_requeue_false", "encoding": "auto"}
-        found: list[dict[str, Any]] = self.api(host, f"/queues/app/{queue}/get", "POST", wish)
-        return [message["payload"] for message in found]
+        """Consume all messages from a queue."""
+        request = {"count": 100000, "ackmode": "ack_requeue_false", "encoding": "auto"}
+        messages: list[dict[str, Any]] = self.api(host, f"/queues/app/{queue}/get", "POST", request)
+        return [message["payload"] for message in messages]
 
     def started(self, host: str) -> str:
-        """When a member's server began."""
+        """Return the start time of a member's server."""
         return self.lab.run(host, "systemctl show -P ExecMainStartTimestampMonotonic rabbitmq-server").strip()
 
     def whole(self) -> None:
-        """Wait until all run, and all replicas follow."""
-        eventually(lambda: not self.trouble(), 180, "the cluster is whole", pause=1)
+        """Wait until all members are running and all replicas are in sync."""
+        eventually(lambda: not self.trouble(), 180, "the cluster is healthy", pause=1)
 
 
 @pytest.fixture(scope="session")
 def rabbitmq(lab: RunningLab) -> Cluster:
     cluster = Cluster(lab)
-    # The administrator has rights where Holdfast tries itself, and gives itself those that the tests need.
+    # The administrator has permissions only in Holdfast's own virtual host, so grant those that the tests need.
     for user in ("holdfast", "holdfast_b"):
         cluster.api(MEMBERS[0], f"/permissions/app/{user}", "PUT", {"configure": ".*", "write": ".*", "read": ".*"})
     return cluster

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Every type of declared object at each stage of its life, and what the management API must show then."""
+"""Every declared object type at each lifecycle stage, with the expected management API responses."""
 
 from __future__ import annotations
 
@@ -16,9 +16,9 @@ Form = tuple[Any, Mapping[str, Any]]
 
 @dataclass(frozen=True)
 class Kind:
-    """place: keys in the variables, below which the object is declared by name. url: with {} for the name.
+    """An object type. place: the path of keys under which it is declared by name. url: with {} for the name.
 
-    forms: when it is created, changed, and reduced to what is required; one form if RabbitMQ cannot change the type.
+    forms: as created, changed, and reduced to the required fields; only one form if the type is immutable.
     """
 
     name: str
@@ -42,11 +42,11 @@ def exchange(name: str, **declared: Any) -> Kind:
 def policy(name: str, key: str) -> Kind:
     first = {"pattern": "^a", "definition": {"max-length": 5, "message-ttl": 9000}, "priority": 2}
     second = {"pattern": "^b", "definition": {"max-length": 6, "expires": 9000}, "priority": 3}
-    least = {"pattern": "^b", "definition": {"max-length": 6}}
+    minimal = {"pattern": "^b", "definition": {"max-length": 6}}
     forms = [
         ({**first, "apply_to": "quorum_queues"}, {**first, "apply-to": "quorum_queues"}),
         ({**second, "apply_to": "classic_queues"}, {**second, "apply-to": "classic_queues"}),
-        (least, {**least, "apply-to": "queues", "priority": 0}),
+        (minimal, {**minimal, "apply-to": "queues", "priority": 0}),
     ]
     return Kind(name, (*VHOST, key), f"/{key.replace('_', '-')}/life/{{}}", forms)
 
@@ -57,11 +57,11 @@ def parameter(component: str, *values: Any) -> Kind:
 
 
 def user(name: str, url: str, *forms: Form) -> Kind:
-    return Kind(name, ("rabbitmq_users",), url, [({"certificate": True, **given}, shown) for given, shown in forms])
+    return Kind(name, ("rabbitmq_users",), url, [({"certificate": True, **fields}, actual) for fields, actual in forms])
 
 
-def limits(**given: int) -> dict[str, int]:
-    return {f"max-{name}": number for name, number in given.items()}
+def limits(**fields: int) -> dict[str, int]:
+    return {f"max-{name}": number for name, number in fields.items()}
 
 
 VHOST = ("rabbitmq_vhosts", "life")
@@ -139,7 +139,7 @@ ROUTES = (("a.#", {"x-match": "all", "b": 1}), ("b/c ü", {"x-match": "any", "b"
 
 
 def names(kind: Kind, stage: str) -> tuple[str | None, list[str]]:
-    """Return the object's name at a stage, and the names that must be gone."""
+    """Return the object's name at a stage, and the names that must no longer exist."""
     first, second = kind.name, f"{kind.name}-2"
     return {"renamed": (second, [first]), "deleted": (None, [first, second])}.get(stage, (first, []))
 
@@ -165,18 +165,20 @@ def declared(stage: str) -> dict[str, Any]:
 
 
 def mismatches(stage: str, get: Callable[[str], Any]) -> Iterator[str]:
-    """Compare a server with a stage. get: returns the answer of the management API, or None for an error."""
+    """Compare a server with a stage. get: returns the management API response, or None on error."""
     for kind in KINDS:
-        name, gone = names(kind, stage)
-        yield from (f"{kind.url.format(old)} still exists" for old in gone if get(kind.url.format(old)))
+        name, deleted = names(kind, stage)
+        yield from (f"{kind.url.format(old)} still exists" for old in deleted if get(kind.url.format(old)))
         if name:
-            answer = get(kind.url.format(name)) or {}
-            found = answer[0] if isinstance(answer, list) else answer
+            response = get(kind.url.format(name)) or {}
+            entry = response[0] if isinstance(response, list) else response
             expected = form(kind, stage)[1]
-            if (shown := {key: found.get(key) for key in expected}) != expected:
-                yield f"{kind.url.format(name)} is {shown}, not {expected}"
+            if (actual := {key: entry.get(key) for key in expected}) != expected:
+                yield f"{kind.url.format(name)} is {actual}, not {expected}"
     route = ROUTES[STAGES.index(stage)]
-    bindings = [(one["routing_key"], one["arguments"]) for one in get("/exchanges/life/amq.headers/bindings/source")]
+    bindings = [
+        (binding["routing_key"], binding["arguments"]) for binding in get("/exchanges/life/amq.headers/bindings/source")
+    ]
     if bindings != ([route] * 2 if route else []):
         yield f"the bindings are {bindings}, not {route}"
     if get("/queues/life/from")["arguments"].get("x-delivery-limit") != 9:

@@ -1,5 +1,5 @@
 ---
-# RabbitMQ across three zones: it forms, loses members and whole hosts, takes settings, and refuses bad ones.
+# RabbitMQ across three zones: bootstrap, loss of members and hosts, setting changes, and rejection of invalid settings.
 scenario:
   name: rabbitmq
   # Check mode and second runs are covered by the scenarios `smoke`, `full` and `site`.

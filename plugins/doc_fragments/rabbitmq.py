@@ -6,24 +6,24 @@ from __future__ import annotations
 
 
 class ModuleDocFragment:
-    """How the members of a RabbitMQ cluster are reached."""
+    """Connection options for a RabbitMQ cluster."""
 
     DOCUMENTATION = r"""
 options:
   members:
-    description: Base URLs of the members' management interfaces, by their names in the inventory.
+    description: Base URL of each member's management API, by inventory name.
     type: dict
     required: true
   nodes:
-    description: What RabbitMQ calls the members, by the same names, such as V(rabbit@data-a1.lab.internal).
+    description: RabbitMQ node name of each member, by inventory name, such as V(rabbit@data-a1.lab.internal).
     type: dict
     required: true
   ca:
-    description: File with the authorities that sign the members' certificates.
+    description: File with the CA certificates that sign the members' certificates.
     type: path
     required: true
   user:
-    description: An administrator.
+    description: Name of an administrator.
     type: str
     required: true
   password:

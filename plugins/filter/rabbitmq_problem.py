@@ -1,18 +1,18 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Validate what an inventory declares for RabbitMQ."""
+"""Validate the RabbitMQ objects and plugins that an inventory declares."""
 
 from __future__ import annotations
 
 DOCUMENTATION = r"""
 name: rabbitmq_problem
-short_description: The first error in the declared objects and plugins of RabbitMQ
+short_description: Return the first error in the declared RabbitMQ objects and plugins
 version_added: 0.1.0
 author: [Holdfast founders (@holdfast)]
 description:
-  - Applies the checks of M(holdfast.platform.rabbitmq_state) on the controller, before any host changes.
-  - Also refuses the names of the role's own virtual host and users, and malformed plugin names.
+  - Runs the checks of M(holdfast.platform.rabbitmq_state) on the controller, before any host is changed.
+  - Also rejects the virtual host and user names that the role reserves, and malformed plugin names.
 options:
   _input:
     description: The value of C(rabbitmq_vhosts).
@@ -28,7 +28,7 @@ options:
     elements: dict
     required: true
   plugins:
-    description: Names of plugins.
+    description: Plugin names.
     type: list
     elements: str
     required: true
@@ -53,7 +53,7 @@ from typing import Any
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
 from ansible_collections.holdfast.platform.plugins.module_utils._rabbitmq import export, model
 
-#: Keys of a user that only the lookup `rabbitmq_users` reads.
+#: User keys that only the `rabbitmq_users` lookup reads.
 LOGIN = ("secret", "certificate", "own")
 
 
@@ -69,8 +69,8 @@ def rabbitmq_problem(
     reserved += [f"rabbitmq_users.{name}" for name in users if name in model.OWN_USERS]
     if reserved:
         return f"{reserved[0]}: this name is reserved for the role's own use; choose another one"
-    if wrong := [plugin for plugin in plugins if not re.fullmatch(r"[a-z]\w*", plugin, re.ASCII)]:
-        return f"rabbitmq_plugins: {wrong[0]!r} is not a plugin name such as rabbitmq_shovel"
+    if invalid := [plugin for plugin in plugins if not re.fullmatch(r"[a-z]\w*", plugin, re.ASCII)]:
+        return f"rabbitmq_plugins: {invalid[0]!r} is not a plugin name such as rabbitmq_shovel"
     try:
         model.vhosts(vhosts)
         model.users(
@@ -85,8 +85,8 @@ def rabbitmq_problem(
 
 
 class FilterModule:
-    """Ansible's way to find the filter."""
+    """Ansible filter plugin."""
 
     def filters(self) -> dict[str, Callable[..., Any]]:
-        """Name the filter."""
+        """Return the filters by name."""
         return {"rabbitmq_problem": rabbitmq_problem}

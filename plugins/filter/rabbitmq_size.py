@@ -1,13 +1,13 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Read a size as RabbitMQ does."""
+"""Parse a size as RabbitMQ does."""
 
 from __future__ import annotations
 
 DOCUMENTATION = r"""
 name: rabbitmq_size
-short_description: The bytes of a size in RabbitMQ's own notation
+short_description: Convert a size in RabbitMQ notation to bytes
 version_added: 0.1.0
 author: [Holdfast founders (@holdfast)]
 description:
@@ -27,7 +27,7 @@ EXAMPLES = r"""
 
 RETURN = r"""
 _value:
-  description: The bytes, or none if RabbitMQ cannot read the size.
+  description: The size in bytes, or none if RabbitMQ cannot parse it.
   type: int
 """
 
@@ -38,8 +38,8 @@ from ansible_collections.holdfast.platform.plugins.module_utils._rabbitmq.limits
 
 
 class FilterModule:
-    """Ansible's way to find the filter."""
+    """Ansible filter plugin."""
 
     def filters(self) -> dict[str, Callable[..., Any]]:
-        """Name the filter."""
+        """Return the filters by name."""
         return {"rabbitmq_size": size}

@@ -7,29 +7,30 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: rabbitmq_clients
-short_description: Wait until users have no connection to RabbitMQ any more
+short_description: Wait until users have no RabbitMQ connections
 version_added: 0.1.0
 author:
   - Holdfast founders (@holdfast)
 description:
-  - In a rotation programs go over from one user to another. When the old one has no connection left, it can go.
-  - Fails with user, address and name of the connections that are left when the time is over.
+  - During a rotation, applications switch from one user to another. The old user can be retired once it has no
+    connections.
+  - On timeout, fails with the user, address and name of each remaining connection.
 extends_documentation_fragment:
   - holdfast.platform.rabbitmq
 attributes:
   check_mode:
     support: full
-    description: Looks once, and waits for nobody.
+    description: Checks once, without waiting.
   diff_mode:
     support: none
-    description: It only reads.
+    description: The module is read-only.
 options:
   name:
-    description: The member that is asked; it knows the connections of all.
+    description: The member to query. It reports the connections of the whole cluster.
     type: str
     required: true
   users:
-    description: The users that are to be gone.
+    description: The users whose connections must close.
     type: list
     elements: str
     required: true
@@ -40,7 +41,7 @@ options:
 """
 
 EXAMPLES = r"""
-- name: Wait until nobody uses the old login
+- name: Wait until the old user has no connections
   holdfast.platform.rabbitmq_clients:
     name: "{{ inventory_hostname }}"
     users: [shop_a]
@@ -48,7 +49,7 @@ EXAMPLES = r"""
 
 RETURN = r"""
 connections:
-  description: What is left, in words.
+  description: Descriptions of the remaining connections.
   type: list
   elements: str
   returned: always
@@ -70,14 +71,14 @@ def main() -> None:
         },
         supports_check_mode=True,
     )
-    given = module.params
-    client = rabbitmq.client(given)
+    params = module.params
+    client = rabbitmq.client(params)
 
-    def look() -> list[str]:
-        found = client.ask(given["name"], "/connections?columns=user,name", seconds=rabbitmq.ALL)
-        return sorted(f"{one['user']}: {one['name']}" for one in found if one.get("user") in given["users"])
+    def list_connections() -> list[str]:
+        connections = client.ask(params["name"], "/connections?columns=user,name", seconds=rabbitmq.ALL)
+        return sorted(f"{item['user']}: {item['name']}" for item in connections if item.get("user") in params["users"])
 
-    gone(module, look, "still connected")
+    gone(module, list_connections, "still connected")
 
 
 if __name__ == "__main__":

@@ -7,27 +7,27 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: rabbitmq_flags
-short_description: Turn on the feature flags of a RabbitMQ cluster
+short_description: Enable the feature flags of a RabbitMQ cluster
 version_added: 0.1.0
 author:
   - Holdfast founders (@holdfast)
 description:
-  - A new version does not start where a flag is off that it takes for granted, and leaves its own ones off until all
-    members know them. So this belongs before an upgrade, and after it.
-  - Experimental flags stay as they are. What is on can't be turned off again.
+  - A new version does not start if a flag that it requires is disabled, and its own new flags stay disabled until all
+    members support them. Run this module both before and after an upgrade.
+  - Experimental flags are not changed. An enabled flag cannot be disabled again.
   - The flag C(khepri_db) migrates the metadata store, and is enabled only with O(khepri).
 extends_documentation_fragment:
   - holdfast.platform.rabbitmq
 attributes:
   check_mode:
     support: full
-    description: Says which would be turned on.
+    description: Reports which flags would be enabled.
   diff_mode:
     support: none
-    description: RV(flags) says what changes.
+    description: RV(flags) lists the changes.
 options:
   name:
-    description: The member that is told.
+    description: The member to send the requests to.
     type: str
     required: true
   khepri:
@@ -35,20 +35,20 @@ options:
     type: bool
     default: false
   target:
-    description: The package version that is about to be installed. Fails if it needs Khepri, and Khepri stays off.
+    description: The package version about to be installed. Fails if it needs Khepri and Khepri stays disabled.
     type: str
     default: ''
 """
 
 EXAMPLES = r"""
-- name: Turn on the feature flags of today's version
+- name: Enable the feature flags of the current version
   holdfast.platform.rabbitmq_flags:
     name: "{{ inventory_hostname }}"
 """
 
 RETURN = r"""
 flags:
-  description: What was turned on.
+  description: The flags that were enabled.
   type: list
   elements: str
   returned: always
@@ -76,20 +76,20 @@ def main() -> None:
     name, client = module.params["name"], rabbitmq.client(module.params)
     khepri, target = module.params["khepri"], module.params["target"]
     try:
-        known = client.ask(name, "/feature-flags")
-        flags = off(known, khepri=khepri)
-        enabled = [flag["name"] for flag in known if flag["state"] == "enabled"]
+        all_flags = client.ask(name, "/feature-flags")
+        flags = off(all_flags, khepri=khepri)
+        enabled = [flag["name"] for flag in all_flags if flag["state"] == "enabled"]
         if target and KHEPRI not in (*flags, *enabled) and (reason := versions.needs_khepri(target)):
             module.fail_json(msg=f"rabbitmq: nothing was changed: {reason}")
         for flag in [] if module.check_mode else flags:
             client.ask(
                 name, f"/feature-flags{path(flag)}/enable", method="PUT", body={"name": flag}, seconds=rabbitmq.ALL
             )
-        left = [] if module.check_mode else off(client.ask(name, "/feature-flags"), khepri=khepri)
+        remaining = [] if module.check_mode else off(client.ask(name, "/feature-flags"), khepri=khepri)
     except Failed as error:
         module.fail_json(msg=str(error))
-    if left:
-        module.fail_json(msg=f"rabbitmq: still off: {', '.join(left)}; the log of {name} says why")
+    if remaining:
+        module.fail_json(msg=f"rabbitmq: feature flags still disabled: {', '.join(remaining)}; check the log on {name}")
     module.exit_json(changed=bool(flags), flags=flags)
 
 

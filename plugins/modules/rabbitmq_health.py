@@ -12,25 +12,25 @@ version_added: 0.1.0
 author:
   - Holdfast founders (@holdfast)
 description:
-  - Asks every member, and fails with all that is wrong. Members that are down, apart or unknown, alarms, quorum queues
-    and streams with missing or offline replicas, feature flags that are off.
-  - Sends a message to a quorum queue at this member, and takes it out again. The queue goes by itself.
+  - Queries every member and fails with a list of all problems. It detects members that are down, partitioned or
+    undeclared, alarms, quorum queues and streams with missing or offline replicas, and disabled feature flags.
+  - Publishes and consumes a test message on a quorum queue through this member. The queue expires automatically.
 extends_documentation_fragment:
   - holdfast.platform.rabbitmq
 attributes:
   check_mode:
     support: full
-    description: It sends one message, to a queue of its own.
+    description: Still sends one test message to a dedicated queue.
   diff_mode:
     support: none
-    description: It only reads.
+    description: The module is read-only.
 options:
   name:
     description: This member's name.
     type: str
     required: true
   timeout:
-    description: Seconds for which something may be wrong before it counts. After a restart replicas take a moment.
+    description: Seconds to wait for problems to clear before failing. Replicas need time to catch up after a restart.
     type: int
     default: 30
 """
@@ -43,7 +43,7 @@ EXAMPLES = r"""
 
 RETURN = r"""
 problems:
-  description: What is wrong, in words.
+  description: Descriptions of the problems.
   type: list
   elements: str
   returned: always
@@ -66,19 +66,19 @@ def main() -> None:
         },
         supports_check_mode=True,
     )
-    given = module.params
-    client = rabbitmq.client(given)
+    params = module.params
+    client = rabbitmq.client(params)
 
-    def look() -> list[str]:
+    def find_problems() -> list[str]:
         views = rabbitmq.views(client)
-        found = rules.judge(given["nodes"], views)
-        living = rabbitmq.living(views)
-        if living[:1] == [given["name"]]:  # what is the same for all, one member asks
-            found += rules.problems(client, living, given["nodes"])
-        return found + (rules.probe(client, given["name"]) if given["name"] in living else [])
+        issues = rules.judge(params["nodes"], views)
+        reachable = rabbitmq.living(views)
+        if reachable[:1] == [params["name"]]:  # only one member runs the cluster-wide checks
+            issues += rules.problems(client, reachable, params["nodes"])
+        return issues + (rules.probe(client, params["name"]) if params["name"] in reachable else [])
 
     try:
-        problems = until(look, given["timeout"], 2)
+        problems = until(find_problems, params["timeout"], 2)
     except Failed as error:
         problems = [str(error)]
     if problems:

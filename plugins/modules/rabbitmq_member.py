@@ -7,54 +7,55 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: rabbitmq_member
-short_description: Let a host become a member of a RabbitMQ cluster, or leave it
+short_description: Manage a host's membership in a RabbitMQ cluster
 version_added: 0.1.0
 author:
   - Holdfast founders (@holdfast)
 description:
-  - Asks the live members what the cluster is. A host without data of it may start once, and joins it then.
-  - What a host has of an earlier membership is set aside, and kept. A member that lost its data is taken out of the
-    cluster first, with its replicas, and gets new ones.
-  - A member that runs, and has another cookie than its host, gets that one without a restart.
-  - A member with a memory or disk alarm gets O(limits) without a restart, and a member gets a replica of each stream
-    that has too few. The guard would refuse every restart otherwise.
-  - Starts nothing. M(holdfast.platform.member) does.
+  - Queries the live members for the cluster state. A host without data of this cluster is allowed to start once, and
+    then joins.
+  - Data from a previous membership is moved aside and kept. A member that lost its data is first removed from the
+    cluster together with its replicas, and then gets new replicas.
+  - If a running member's Erlang cookie differs from the configured one, the module applies it without a restart.
+  - Applies O(limits) without a restart to a member with a memory or disk alarm, and adds a replica of each
+    under-replicated stream. Otherwise, the guard would refuse every restart.
+  - Does not start the server. Use M(holdfast.platform.member) for that.
 extends_documentation_fragment:
   - holdfast.platform.rabbitmq
 attributes:
   check_mode:
     support: full
-    description: Says what would be done.
+    description: Reports what would change.
   diff_mode:
     support: none
     description: Membership has no diff.
 options:
   name:
-    description: The member's name. With O(state=absent) of the one that leaves.
+    description: The member's name. With O(state=absent), the member to remove.
     type: str
     required: true
   state:
     description:
-      - V(present) asks, and makes ready what has to join.
-      - V(formed) lets a host found a cluster. Only when all members are V(unformed).
-      - V(joined) lets a member that has started without data join the others, and gives it replicas of the quorum
-        queues and streams that lack one.
+      - V(present) determines the membership state, and prepares a host that needs to join.
+      - V(formed) allows a host to bootstrap a cluster. Use it only when all members are V(unformed).
+      - V(joined) joins a member that started without data to the cluster, and adds replicas of the under-replicated
+        quorum queues and streams.
       - V(removable) fails if a queue that exists only on this member has messages or consumers, or cannot be queried.
-      - V(rebalanced) spreads the leaders of quorum queues and streams over the members. A failure is a warning.
-      - V(absent) takes a node that does not run out of the cluster.
+      - V(rebalanced) distributes the leaders of quorum queues and streams across the members. A failure only warns.
+      - V(absent) removes a stopped node from the cluster.
     type: str
     choices: [present, formed, joined, removable, absent, rebalanced]
     default: present
   data_dir:
-    description: Where the server keeps a directory for each node.
+    description: The parent of the node data directories.
     type: path
     default: /var/lib/rabbitmq/mnesia
   unit:
-    description: The server's unit.
+    description: The server's systemd unit.
     type: str
     default: rabbitmq-server.service
   timeout:
-    description: With O(state=joined), seconds until it has to be a member.
+    description: With O(state=joined), seconds to wait for the host to become a member.
     type: int
     default: 120
   limits:
@@ -69,14 +70,14 @@ options:
     type: str
     default: ''
   give_up:
-    description: With O(state=removable), the confirmed losses, by the names that a refusal gave.
+    description: With O(state=removable), the names of the confirmed data losses, as shown in the error message.
     type: list
     elements: str
     default: []
 """
 
 EXAMPLES = r"""
-- name: Ask the live cluster about this member
+- name: Check this host's cluster membership
   holdfast.platform.rabbitmq_member:
     name: "{{ inventory_hostname }}"
   register: __rabbitmq_member
@@ -84,27 +85,27 @@ EXAMPLES = r"""
 
 RETURN = r"""
 standing:
-  description: V(member), V(joinable), V(unformed), or V(founding) for one that was cut off when it was the first.
+  description: V(member), V(joinable), V(unformed), or V(founding) for a host whose bootstrap was interrupted.
   type: str
   returned: with O(state=present)
 asked:
-  description: Whether the other members could be asked. Check mode can't do so on a host without certificates.
+  description: Whether the other members could be queried. In check mode, a host without certificates cannot query them.
   type: bool
   returned: with O(state=present)
 aside:
-  description: Where data of an earlier membership are kept; empty when there were none.
+  description: The path to which data from a previous membership was moved. Empty if there was none.
   type: str
   returned: with O(state=present)
 begins:
-  description: Whether it begins without data, and has not been seen among the others yet.
+  description: Whether the member starts without data and has not joined the cluster yet.
   type: bool
   returned: with O(state=present)
 runs:
-  description: Whether its unit is running or starting.
+  description: Whether the unit is running or starting.
   type: bool
   returned: with O(state=present)
 members:
-  description: The cluster's nodes after the call.
+  description: The nodes that remain in the cluster.
   type: list
   elements: str
   returned: with O(state=absent)
@@ -124,106 +125,106 @@ from ansible_collections.holdfast.platform.plugins.module_utils._rabbitmq import
 from ansible_collections.holdfast.platform.plugins.module_utils._rabbitmq import member as rules
 
 
-def others(client: rabbitmq.Client, given: dict[str, Any]) -> list[str]:
-    """Name the nodes of living members other than this one: those that can do work for it."""
+def others(client: rabbitmq.Client, params: dict[str, Any]) -> list[str]:
+    """List the nodes of the other reachable members, which can run commands on behalf of this one."""
     views = rabbitmq.views(client)
-    return [given["nodes"][member] for member in rabbitmq.living(views) if member != given["name"]]
+    return [params["nodes"][member] for member in rabbitmq.living(views) if member != params["name"]]
 
 
-def repair(client: rabbitmq.Client, given: dict[str, Any], *, check: bool) -> tuple[bool, list[str]]:
-    """Fix what would make the guard refuse. Returns whether anything changed, and warnings."""
-    name, node = given["name"], given["nodes"][given["name"]]
+def repair(client: rabbitmq.Client, params: dict[str, Any], *, check: bool) -> tuple[bool, list[str]]:
+    """Fix the conditions that would make the guard refuse. Return whether anything changed, and the warnings."""
+    name, node = params["name"], params["nodes"][params["name"]]
     changed = False
     try:
-        if given["limits"] and not check and client.objection(name, "local-alarms"):
-            changed = limits.apply(node, given["limits"])
-        streams = replicas.missing_here(client, name, node, len(given["nodes"]))
+        if params["limits"] and not check and client.objection(name, "local-alarms"):
+            changed = limits.apply(node, params["limits"])
+        streams = replicas.missing_here(client, name, node, len(params["nodes"]))
         return changed or bool(streams), [] if check else replicas.add(node, streams)
-    except Failed as error:  # the restart that follows may be the cure
+    except Failed as error:  # the restart that follows may fix it
         return changed, [str(error)]
 
 
 def present(client: rabbitmq.Client, given: dict[str, Any], *, check: bool) -> dict[str, Any]:
-    """Say where the host stands, and make it ready to join."""
-    name, place, node = given["name"], Path(given["data_dir"]), given["nodes"][given["name"]]
-    # One that was taken out while it was down tries to start for ever, and never gets as far.
+    """Determine the host's membership state, and prepare the host to join."""
+    name, data_dir, node = given["name"], Path(given["data_dir"]), given["nodes"][given["name"]]
+    # A node that was removed while it was down stays in startup forever and never becomes active.
     unit = cluster_member.read_units([given["unit"]])[0]
     runs = unit.active in ("active", "reloading")
-    # Before anything restarts: the others would not know it again.
-    renewed = runs and cookie.differs()
-    if renewed and not check:
+    # Apply the cookie before any restart, or a restarted member could not reconnect to its peers.
+    cookie_changed = runs and cookie.differs()
+    if cookie_changed and not check:
         cookie.settle()
-    host = rules.read(place, node, runs=runs)
+    host = rules.read(data_dir, node, runs=runs)
     views = rabbitmq.views(client)
-    beginners = rules.beginners(client, views)
-    host = replace(host, unfinished=host.unfinished or name in beginners)
-    found = rules.standing(host, name, {member: view for member, view in views.items() if member not in beginners})
-    joins = found.where == rules.JOINABLE
-    asked = not check or Path(given["ca"]).exists()
+    unjoined = rules.beginners(client, views)
+    host = replace(host, unfinished=host.unfinished or name in unjoined)
+    membership = rules.standing(host, name, {member: view for member, view in views.items() if member not in unjoined})
+    joins = membership.where == rules.JOINABLE
+    queried = not check or Path(given["ca"]).exists()
     if joins and given["version"]:
-        cluster = [member for member in rabbitmq.living(views) if member != name and member not in beginners]
+        cluster = [member for member in rabbitmq.living(views) if member != name and member not in unjoined]
         rules.require_version(name, given["version"], health.running_versions(client, cluster))
-    serves = found.where == rules.MEMBER and isinstance(views[name], rabbitmq.View)
-    repaired, warnings = repair(client, given, check=check) if serves else (False, [])
-    done = {
-        "changed": joins or renewed or repaired,
+    serving = membership.where == rules.MEMBER and isinstance(views[name], rabbitmq.View)
+    repaired, warnings = repair(client, given, check=check) if serving else (False, [])
+    result = {
+        "changed": joins or cookie_changed or repaired,
         "notes": warnings,
         "runs": unit.runs,
-        "standing": found.where,
-        "asked": asked,
+        "standing": membership.where,
+        "asked": queried,
         "begins": joins or host.unfinished,
         "aside": "",
     }
-    # Its unit may be up without a server in it: joining has failed, or the others don't know it any more.
-    if not check and (host.unfinished or found.aside) and not isinstance(views[name], rabbitmq.View):
+    # The unit can be active without a working server if the join failed or the node was removed from the cluster.
+    if not check and (host.unfinished or membership.aside) and not isinstance(views[name], rabbitmq.View):
         run(["systemctl", "stop", "--", given["unit"]])
     if joins and not check:
-        if found.aside:
-            done["aside"] = str(rules.set_aside(place, node))
-        if found.forgotten:
+        if membership.aside:
+            result["aside"] = str(rules.set_aside(data_dir, node))
+        if membership.forgotten:
             rules.forget(node, others(client, given)[0])
         rules.allow()
-    return done
+    return result
 
 
-def leaving(client: rabbitmq.Client, given: dict[str, Any]) -> tuple[str, rabbitmq.View, list[str]]:
-    """Return a node that stays, its view, and the nodes that the name stands for, in the inventory or not."""
+def leaving(client: rabbitmq.Client, params: dict[str, Any]) -> tuple[str, rabbitmq.View, list[str]]:
+    """Return a remaining node, its view, and the nodes that match the name, whether in the inventory or not."""
     views = {member: view for member, view in rabbitmq.views(client).items() if isinstance(view, rabbitmq.View)}
-    views.pop(given["name"], None)
+    views.pop(params["name"], None)
     if not views:
-        raise Failed(f"no other member answers that could let {given['name']} go")
+        raise Failed(f"cannot remove {params['name']}: no other member responds")
     member, view = next(iter(views.items()))
-    wanted = [
+    targets = [
         node
         for node in view.nodes
-        if node == given["nodes"].get(given["name"]) or node.partition("@")[2].split(".")[0] == given["name"]
+        if node == params["nodes"].get(params["name"]) or node.partition("@")[2].split(".")[0] == params["name"]
     ]
-    return given["nodes"][member], view, wanted
+    return params["nodes"][member], view, targets
 
 
-def removable(client: rabbitmq.Client, given: dict[str, Any]) -> dict[str, Any]:
-    """Refuse a removal that loses messages without confirmation."""
-    through, view, wanted = leaving(client, given)
-    losses = [loss for node in wanted for loss in rules.losses(node, through, runs=view.nodes[node])]
-    if reasons := withheld(losses, given["give_up"]):
+def removable(client: rabbitmq.Client, params: dict[str, Any]) -> dict[str, Any]:
+    """Refuse a removal that would lose messages, unless the loss is confirmed."""
+    through, view, targets = leaving(client, params)
+    losses = [loss for node in targets for loss in rules.losses(node, through, runs=view.nodes[node])]
+    if reasons := withheld(losses, params["give_up"]):
         raise Failed("; ".join(reasons))
     return {"changed": False}
 
 
-def absent(client: rabbitmq.Client, given: dict[str, Any], *, check: bool) -> dict[str, Any]:
-    """Take a node out of the cluster, whether the inventory knows it or not."""
-    through, view, wanted = leaving(client, given)
-    for node in [] if check else wanted:
+def absent(client: rabbitmq.Client, params: dict[str, Any], *, check: bool) -> dict[str, Any]:
+    """Remove a node from the cluster, whether it is in the inventory or not."""
+    through, view, targets = leaving(client, params)
+    for node in [] if check else targets:
         if view.nodes[node]:
-            raise Failed(f"{node} still runs: stop it first, or cut its host off for good")
+            raise Failed(f"{node} is still running: stop it first, or permanently isolate its host")
         rules.forget(node, through)
-    return {"changed": bool(wanted), "members": sorted(set(view.nodes) - set(wanted))}
+    return {"changed": bool(targets), "members": sorted(set(view.nodes) - set(targets))}
 
 
-def rebalanced(given: dict[str, Any]) -> list[str]:
-    """Spread the leaders, and return warnings: the cluster works without."""
+def rebalanced(params: dict[str, Any]) -> list[str]:
+    """Rebalance the queue leaders. A failure is returned as a warning, because the cluster still works."""
     try:
-        replicas.rebalance(given["nodes"][given["name"]])
+        replicas.rebalance(params["nodes"][params["name"]])
     except Failed as error:
         return [f"queue leaders were not rebalanced: {error}"]
     return []
@@ -248,29 +249,29 @@ def main() -> None:
         },
         supports_check_mode=True,
     )
-    given, check = module.params, module.check_mode
-    client = rabbitmq.client(given)
-    done: dict[str, Any] = {"changed": True}
+    params, check = module.params, module.check_mode
+    client = rabbitmq.client(params)
+    result: dict[str, Any] = {"changed": True}
     try:
-        if given["state"] == "present":
-            done = present(client, given, check=check)
-        elif given["state"] == "absent":
-            done = absent(client, given, check=check)
-        elif given["state"] == "removable":
-            done = removable(client, given)
+        if params["state"] == "present":
+            result = present(client, params, check=check)
+        elif params["state"] == "absent":
+            result = absent(client, params, check=check)
+        elif params["state"] == "removable":
+            result = removable(client, params)
         elif check:
             pass
-        elif given["state"] == "formed":
+        elif params["state"] == "formed":
             rules.allow()
-        elif given["state"] == "rebalanced":
-            done["notes"] = rebalanced(given)
+        elif params["state"] == "rebalanced":
+            result["notes"] = rebalanced(params)
         else:
-            done["notes"] = rules.join(client, given["name"], given["nodes"], given["timeout"])
+            result["notes"] = rules.join(client, params["name"], params["nodes"], params["timeout"])
     except Failed as error:
         module.fail_json(msg=str(error))
-    for warning in done.pop("notes", []):
+    for warning in result.pop("notes", []):
         module.warn(f"rabbitmq: {warning}")
-    module.exit_json(**done)
+    module.exit_json(**result)
 
 
 if __name__ == "__main__":

@@ -12,18 +12,18 @@ version_added: 0.1.0
 author:
   - Holdfast founders (@holdfast)
 description:
-  - Returns the installed version of RabbitMQ, so that a new member can get the same one, and the missing packages.
+  - Returns the missing packages and the installed RabbitMQ version, so that a new member can install the same version.
   - Fails if a raised disk limit exceeds the free space, because the alarm would block all publishers.
 attributes:
   check_mode:
     support: full
-    description: It only reads.
+    description: The module is read-only.
   diff_mode:
     support: none
-    description: It only reads.
+    description: The module is read-only.
 options:
   packages:
-    description: Packages that the host needs beside C(rabbitmq-server).
+    description: Packages that the host needs in addition to C(rabbitmq-server).
     type: list
     elements: str
     default: []
@@ -52,7 +52,7 @@ version:
   returned: success
   sample: 4.0.5
 missing:
-  description: The packages that are not installed, C(rabbitmq-server) included.
+  description: The packages that are not installed, including C(rabbitmq-server).
   type: list
   elements: str
   returned: success

@@ -7,14 +7,14 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: rabbitmq_restore
-short_description: Bring back what a RabbitMQ cluster is made of from a copy
+short_description: Restore RabbitMQ definitions from a backup
 version_added: 0.1.0
 author:
   - Holdfast founders (@holdfast)
 description:
-  - Creates the virtual hosts, users, permissions, queues, exchanges, bindings, policies and parameters of the backup
-    that the cluster lacks, and fails if one of them is still missing afterwards.
-  - Never changes an object that exists, so current passwords, policies and messages stay.
+  - Creates the backed-up virtual hosts, users, permissions, queues, exchanges, bindings, policies and parameters that
+    are missing from the cluster, and fails if any is still missing afterward.
+  - Never changes an existing object, so current passwords, policies and messages are kept.
   - Run M(holdfast.platform.rabbitmq_state) first. An object that was declared at the time of the backup and is missing
     after that was removed from the inventory, and is not restored.
 extends_documentation_fragment:
@@ -22,13 +22,13 @@ extends_documentation_fragment:
 attributes:
   check_mode:
     support: full
-    description: Fetches and checks the copy, and says what is missing.
+    description: Downloads and verifies the backup, and reports the missing objects.
   diff_mode:
     support: none
-    description: The steps say what comes back.
+    description: RV(steps) lists the restored objects.
 options:
   name:
-    description: The member that does the work.
+    description: The member that imports the definitions.
     type: str
     required: true
   settings:
@@ -36,13 +36,13 @@ options:
     type: path
     required: true
   copy:
-    description: The chosen copy, as M(holdfast.platform.restic) returns it.
+    description: The selected backup, as returned by M(holdfast.platform.restic).
     type: dict
     required: true
 """
 
 EXAMPLES = r"""
-- name: Bring back what the copy has
+- name: Restore the definitions from the backup
   holdfast.platform.rabbitmq_restore:
     name: "{{ inventory_hostname }}"
     settings: /etc/holdfast/backup/rabbitmq/settings.json
@@ -51,22 +51,22 @@ EXAMPLES = r"""
 
 RETURN = r"""
 steps:
-  description: What was missing and came back, in words.
+  description: The missing objects that were restored.
   type: list
   elements: str
   returned: always
 differs:
-  description: Objects that exist in another form than in the backup, and were left unchanged.
+  description: Existing objects that differ from the backup and were left unchanged.
   type: list
   elements: str
   returned: always
 omitted:
-  description: Objects that were not restored, because they or something they need were removed from the inventory.
+  description: Objects that were not restored, because they or their dependencies were removed from the inventory.
   type: list
   elements: str
   returned: always
 figures:
-  description: What the manifest says of the copy, such as C(vhosts), C(users) and C(queues).
+  description: Statistics from the backup manifest, such as C(vhosts), C(users) and C(queues).
   type: dict
   returned: always
 """
@@ -96,27 +96,29 @@ def recreate(client: rabbitmq.Client, member: str, backup: dict[str, Any], *, ch
         if not check:
             raise
         current = {}  # a real run bootstraps the cluster first
-    chosen = select(backup, current)
-    if chosen.entries and not check:
+    selection = select(backup, current)
+    if selection.entries and not check:
         sections: dict[str, list[dict[str, Any]]] = {}
-        for key, entry in chosen.entries.items():
+        for key, entry in selection.entries.items():
             sections.setdefault(key[0], []).append(entry)
-        with contextlib.suppress(Unsure):  # the count below shows what was done
+        with contextlib.suppress(Unsure):  # the check below shows what was imported
             rules.write(client, member, sections)
-        has = live(rules.look(client, member))
-        if left := [describe(key) for key in chosen.entries if key not in has]:
-            raise Failed(f"{len(left)} of {len(chosen.entries)} objects were not restored: {', '.join(left[:10])}")
-    lists = {"steps": chosen.entries, "differs": chosen.differs, "omitted": chosen.skipped}
-    return {"changed": bool(chosen.entries), **{name: list(map(describe, keys)) for name, keys in lists.items()}}
+        existing = live(rules.look(client, member))
+        if missing := [describe(key) for key in selection.entries if key not in existing]:
+            raise Failed(
+                f"{len(missing)} of {len(selection.entries)} objects were not restored: {', '.join(missing[:10])}"
+            )
+    lists = {"steps": selection.entries, "differs": selection.differs, "omitted": selection.skipped}
+    return {"changed": bool(selection.entries), **{name: list(map(describe, keys)) for name, keys in lists.items()}}
 
 
 def restore(given: dict[str, Any], *, check: bool) -> dict[str, Any]:
-    """Fetch the copy, and send what of it is missing. Raises Failed."""
-    settings, copy = restic.load(given["settings"]), restic.Copy.of(given["copy"])
-    place = settings.home / "restore" / copy.id
-    manifest = restic.fetch(settings, copy, place)
-    kept = json.loads((place / DEFINITIONS).read_text(encoding="utf-8"))
-    return recreate(rabbitmq.client(given), given["name"], kept, check=check) | {"figures": manifest["figures"]}
+    """Download the backup and import the missing objects. Raises Failed."""
+    settings, backup = restic.load(given["settings"]), restic.Copy.of(given["copy"])
+    directory = settings.home / "restore" / backup.id
+    manifest = restic.fetch(settings, backup, directory)
+    definitions = json.loads((directory / DEFINITIONS).read_text(encoding="utf-8"))
+    return recreate(rabbitmq.client(given), given["name"], definitions, check=check) | {"figures": manifest["figures"]}
 
 
 def main() -> None:

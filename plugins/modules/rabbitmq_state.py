@@ -7,38 +7,39 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: rabbitmq_state
-short_description: Reconcile what a RabbitMQ cluster has with what is declared
+short_description: Reconcile the objects of a RabbitMQ cluster with the declared state
 version_added: 0.1.0
 author:
   - Holdfast founders (@holdfast)
 description:
-  - Virtual hosts with their limits, exchanges, queues, bindings, policies and parameters, and users with their rights.
-    All of it is read in one call and written in at most three.
-  - What was declared before and is declared no more is removed, unless somebody has changed it since, or it has
-    messages, consumers or objects of others. What was never declared is left alone.
-  - Fails before it changes anything when a queue or an exchange is there in another form, for that can't be changed.
+  - Manages virtual hosts with their limits, exchanges, queues, bindings, policies and parameters, and users with their
+    permissions. Everything is read in one request and written in at most three.
+  - Deletes objects that are no longer declared, unless they were modified manually or have messages, consumers or
+    undeclared objects. Objects that were never declared are ignored.
+  - Fails before making any change if an existing queue or exchange differs from its declaration, because they are
+    immutable.
 extends_documentation_fragment:
   - holdfast.platform.rabbitmq
 attributes:
   check_mode:
     support: full
-    description: Says what would be done.
+    description: Reports what would change.
   diff_mode:
     support: full
-    description: Shows all but passwords.
+    description: Shows everything except passwords.
 options:
   name:
-    description: The member that is asked first; another one does when it gives no answer.
+    description: The member to query first. If it does not respond, another member is used.
     type: str
     required: true
   vhosts:
     description:
-      - Virtual hosts by name, as the role's variable C(rabbitmq_vhosts) has them. As JSON, for a shovel in it may hold
-        a password, and what is none is not to be masked.
+      - Virtual hosts by name, in the format of the role variable C(rabbitmq_vhosts). The value is JSON because a shovel
+        may contain a password, and the other values in it must not be masked in the output.
     type: json
     default: '{}'
   users:
-    description: Users, as the lookup P(holdfast.platform.rabbitmq_users#lookup) gives them.
+    description: Users, as returned by the P(holdfast.platform.rabbitmq_users#lookup) lookup.
     type: list
     elements: dict
     default: []
@@ -48,10 +49,10 @@ options:
         type: str
         required: true
       password:
-        description: The user's password. Without one the user is there, and can't log in.
+        description: The user's password. A user without a password exists but cannot log in.
         type: str
       tags:
-        description: What the user may see and do in the management interface.
+        description: User tags, which control access to the management interface.
         type: list
         elements: str
         default: []
@@ -69,7 +70,7 @@ options:
         default: {}
   definitions:
     description:
-      - Definitions exports as JSON, a list with C(file) and C(content) of each. Their objects are declared too.
+      - Definitions exports, as a JSON list of items with C(file) and C(content). Their objects are also declared.
         O(vhosts) and O(users) take precedence.
     type: json
   only_degraded:
@@ -79,7 +80,7 @@ options:
     type: bool
     default: false
   give_up:
-    description: What may go with its messages, by the names that a warning gave.
+    description: Objects that may be deleted with their messages, by the names shown in the warnings.
     type: list
     elements: str
     default: []
@@ -95,12 +96,12 @@ EXAMPLES = r"""
 
 RETURN = r"""
 steps:
-  description: What was done, in words.
+  description: Descriptions of the changes.
   type: list
   elements: str
   returned: always
 left:
-  description: What is declared no more, and stays, with the reason.
+  description: Objects that are no longer declared but were kept, each with the reason.
   type: list
   elements: str
   returned: always
@@ -119,62 +120,62 @@ from ansible_collections.holdfast.platform.plugins.module_utils._rabbitmq import
 from ansible_collections.holdfast.platform.plugins.module_utils._rabbitmq import export, model, replicas
 from ansible_collections.holdfast.platform.plugins.module_utils._rabbitmq import plan as rules
 
-#: The first one does the work; answers may be lost.
+#: The first attempt normally applies everything. The others cover lost responses.
 ATTEMPTS = 3
 
 
-def planned(client: rabbitmq.Client, member: str, given: dict[str, Any]) -> rules.Plan:
-    """Read, and decide what is missing. Raises Failed."""
-    wanted, passwords = export.declared(json.loads(given["definitions"] or "[]"))
-    wanted |= {**model.vhosts(json.loads(given["vhosts"])), **model.users(given["users"])}
-    passwords |= {str(user["name"]): user.get("password") for user in given["users"]}
-    found = rules.plan(wanted, passwords, rules.look(client, member))
-    if found.obstacles:
-        raise Failed("; ".join(found.obstacles))
-    node = given["nodes"].get(member, "")
-    if given["only_degraded"]:
-        found = rules.removals_of(found, degraded(client, member, node) if found.goes else [])
-    rules.spare(client, member, node, found, given["give_up"])
-    return found
+def planned(client: rabbitmq.Client, member: str, params: dict[str, Any]) -> rules.Plan:
+    """Read the definitions and plan the changes. Raises Failed."""
+    desired, passwords = export.declared(json.loads(params["definitions"] or "[]"))
+    desired |= {**model.vhosts(json.loads(params["vhosts"])), **model.users(params["users"])}
+    passwords |= {str(user["name"]): user.get("password") for user in params["users"]}
+    changes = rules.plan(desired, passwords, rules.look(client, member))
+    if changes.obstacles:
+        raise Failed("; ".join(changes.obstacles))
+    node = params["nodes"].get(member, "")
+    if params["only_degraded"]:
+        changes = rules.removals_of(changes, degraded(client, member, node) if changes.goes else [])
+    rules.spare(client, member, node, changes, params["give_up"])
+    return changes
 
 
 def degraded(client: rabbitmq.Client, member: str, node: str) -> list[tuple[str, str]]:
-    """List the queues that lack replicas although all members run. Raises Failed."""
+    """List the queues that lack replicas even though all members are running. Raises Failed."""
     nodes = rabbitmq.look(client, member).nodes
     queues = replicas.survey(node) if all(nodes.values()) else []
     return [(queue["vhost"], queue["name"]) for queue in queues if replicas.degraded(queue, len(nodes))]
 
 
 def reconcile(given: dict[str, Any], *, check: bool) -> dict[str, Any]:
-    """Do what is missing, and look whether it is there. Raises Failed."""
+    """Apply the planned changes and verify the result. Raises Failed."""
     name, members = given["name"], given["members"]
     client = rabbitmq.client({**given, "members": {name: members[name], **members}})
     try:
         url, _ = client.first("/api/whoami", timeout=SOON)
     except cluster_rest.UnavailableError as error:
-        if given["only_degraded"]:  # the restart may be the cure
+        if given["only_degraded"]:  # the restart may fix it
             return {"changed": False, "steps": [], "left": []}
         if check and error.absent:
-            return {"changed": True, "steps": [f"all that is declared, once it runs ({error})"], "left": []}
+            return {"changed": True, "steps": [f"all declared objects, once RabbitMQ runs ({error})"], "left": []}
         raise Failed(str(error)) from error
     member = dict(zip(client.urls, client.members))[url]
-    found = rest = planned(client, member, given)
-    steps = list(found.words)
+    changes = remaining = planned(client, member, given)
+    steps = list(changes.words)
     for _ in range(0 if check else ATTEMPTS):
-        if not rest.due:
+        if not remaining.due:
             break
-        with contextlib.suppress(Unsure):  # the next look tells what was done
-            rules.carry_out(client, member, rest)
-        rest = planned(client, member, given)
-        steps += rest.words  # such as a queue whose only consumer was a shovel that is gone now
-    if rest.due and not check:
-        pending = "; ".join(rest.words[:10]) or f"global parameter {rules.LEDGER}"
-        raise Failed(f"these changes had no effect after {ATTEMPTS} attempts: {pending}. Check the log of {member}")
-    difference = {"before": "\n".join([*found.before, ""]), "after": "\n".join([*found.after, ""])}
+        with contextlib.suppress(Unsure):  # the next read shows what was applied
+            rules.carry_out(client, member, remaining)
+        remaining = planned(client, member, given)
+        steps += remaining.words  # such as a queue whose only consumer was a shovel that was just deleted
+    if remaining.due and not check:
+        pending = "; ".join(remaining.words[:10]) or f"global parameter {rules.LEDGER}"
+        raise Failed(f"these changes had no effect after {ATTEMPTS} attempts: {pending}. Check the log on {member}")
+    difference = {"before": "\n".join([*changes.before, ""]), "after": "\n".join([*changes.after, ""])}
     return {
-        "changed": found.due,
+        "changed": changes.due,
         "steps": list(dict.fromkeys(steps)),
-        "left": found.left + rest.spared,
+        "left": changes.left + remaining.spared,
         "diff": difference,
     }
 
@@ -205,12 +206,12 @@ def main() -> None:
         supports_check_mode=True,
     )
     try:
-        done = reconcile(module.params, check=module.check_mode)
+        result = reconcile(module.params, check=module.check_mode)
     except Failed as error:
         module.fail_json(msg=f"rabbitmq: {error}")
-    for reason in done["left"]:
+    for reason in result["left"]:
         module.warn(f"rabbitmq: {reason}")
-    module.exit_json(**done)
+    module.exit_json(**result)
 
 
 if __name__ == "__main__":

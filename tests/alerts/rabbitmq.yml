@@ -31,7 +31,7 @@ tests:
               summary: "Too few members of RabbitMQ are left: programs can neither send nor take messages"
               runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#rabbitmqmajoritylost
 
-  # Nobody takes from `dead`. `orders` is led by another member after 40 minutes, and `tasks` gets shorter now and then.
+  # `dead` has no consumers. The leader of `orders` moves after 40 minutes, and `tasks` shrinks occasionally.
   - interval: 1m
     input_series:
       - {series: 'rabbitmq_detailed_queue_messages_ready{host="data-a1", vhost="app", queue="dead"}', values: 0x10 1x40 2x50}
@@ -130,7 +130,7 @@ tests:
               summary: "The queue classic in shop has had no leader since b1 went down"
               runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#queueunavailable
 
-  # All members run, but a1 does not reach one. A shovel keeps restarting.
+  # All members are running, but a1 cannot reach one peer. A shovel keeps restarting.
   - interval: 1m
     input_series:
       - {series: 'up{job="rabbitmq/server", host="a1"}', values: 1x15}

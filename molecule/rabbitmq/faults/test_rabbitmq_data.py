@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""No run loses messages unconfirmed or blocks its own repair, and every type of object converges."""
+"""Runs never lose messages without confirmation or block their own repair, and every object type converges."""
 
 from __future__ import annotations
 
@@ -25,12 +25,12 @@ from tests.waiting import eventually
 
 FIRST, SECOND, THIRD = MEMBERS
 CLIENT = "app-c1"
-#: Drops new connections to the replication ports, as a firewall without them does.
+#: Drops new connections to the replication ports, like a firewall that does not open them.
 BLOCK = """
 nft add table inet blocked; nft add chain inet blocked input '{ type filter hook input priority -1; }'
 nft add rule inet blocked input iifname != lo tcp dport 6000-6500 ct state new drop
 """
-#: Makes a CA with a certificate for `till`, and a self-signed one of the same name. Prints the CA.
+#: Creates a CA, a certificate for `till`, and a self-signed certificate with the same name. Prints the CA.
 CERTIFICATES = """
 set -e; mkdir -p /tmp/clients; cd /tmp/clients
 make() { openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -keyout $1.key -out $1.crt "${@:2}"; }
@@ -39,7 +39,7 @@ make good -subj /CN=till -CA ca.crt -CAkey ca.key -addext basicConstraints=CA:FA
 make forged -subj /CN=till
 cat ca.crt
 """
-#: Arguments: address, certificate. Logs in without a password; with a third, holds one message of that queue.
+#: Arguments: address, certificate, optional queue. Logs in without a password; leaves one message unacknowledged.
 CONNECT = """
 import ssl, sys, time, pika
 tls = ssl.create_default_context(cafile="/etc/holdfast/ca.crt")
@@ -54,7 +54,7 @@ except (pika.exceptions.AMQPError, OSError):
 print(channel.basic_get(sys.argv[3])[2].decode() if sys.argv[3:] else "accepted", flush=True)
 sys.stdin.read()
 """
-#: A package source that offers only RabbitMQ 4.3, as an empty package.
+#: A package repository that offers only RabbitMQ 4.3, as an empty package.
 NEXT_SERIES = f"""
 set -e; rm -rf /srv/newer; mkdir -p /srv/newer/tree/DEBIAN; cd /srv/newer
 printf 'Package: rabbitmq-server\\nVersion: 4.3.0-1\\nArchitecture: all\\nMaintainer: lab\\nDescription: empty\\n' \
@@ -69,19 +69,22 @@ apt-get -q update
 
 @dataclass
 class Site:
-    """Variables that last from test to test, so that no test pays for a rolling restart that it does not need."""
+    """Variables that persist across tests, to avoid unnecessary rolling restarts."""
 
     cluster: Cluster
     variables: dict[str, Any]
 
     @property
     def queues(self) -> dict[str, Any]:
-        found: dict[str, Any] = self.variables["rabbitmq_vhosts"]["app"]["queues"]
-        return found
+        queues: dict[str, Any] = self.variables["rabbitmq_vhosts"]["app"]["queues"]
+        return queues
 
     def play(self, name: str, *options: str, **more: Any) -> subprocess.CompletedProcess[str]:
-        """Run a playbook. A mapping in `more` is merged with the variable."""
-        merged = {key: self.variables.get(key, {}) | one if isinstance(one, dict) else one for key, one in more.items()}
+        """Run a playbook. A mapping in `more` is merged into the variable."""
+        merged = {
+            key: self.variables.get(key, {}) | value if isinstance(value, dict) else value
+            for key, value in more.items()
+        }
         return self.cluster.play(name, "-e", json.dumps(self.variables | merged), *options)
 
     def require_restart(self) -> None:
@@ -115,23 +118,23 @@ def site(rabbitmq: Cluster, tmp_path_factory: pytest.TempPathFactory) -> Iterato
         "rabbitmq_client_certificates": True,
         "rabbitmq_client_ca_files": [str(ca)],
     }
-    made = Site(rabbitmq, variables)
-    made.queues["events"] = {"type": "stream"}
+    configured = Site(rabbitmq, variables)
+    configured.queues["events"] = {"type": "stream"}
     for number in range(6):
         rabbitmq.api(FIRST, f"/queues/app/spread-{number}", "PUT", {"durable": True})
-    good(made.play("site"))
-    yield made
+    good(configured.play("site"))
+    yield configured
     for name in ("events", *(f"spread-{number}" for number in range(6))):
         rabbitmq.api(FIRST, f"/queues/app/{name}", "DELETE")
     good(rabbitmq.play("site"))
 
 
 def test_leaders_are_spread_after_a_rolling_restart(site: Site) -> None:
-    def spread() -> bool:
+    def is_balanced() -> bool:
         leaders = Counter(queue.get("leader") for queue in site.get("/queues?disable_stats=true&columns=leader"))
         return len(leaders) == len(MEMBERS) and max(leaders.values()) - min(leaders.values()) <= 2
 
-    eventually(spread, 30, "every member leads its share of the queues", pause=2)
+    eventually(is_balanced, 30, "the queue leaders are balanced across the members", pause=2)
 
 
 def test_a_client_logs_in_with_a_certificate_of_the_named_ca_only(site: Site) -> None:
@@ -143,9 +146,9 @@ def test_a_client_logs_in_with_a_certificate_of_the_named_ca_only(site: Site) ->
 
 def test_mqtt_is_served_with_the_certificate_of_the_site(site: Site) -> None:
     check = "openssl s_client -connect localhost:8883 -CAfile /etc/holdfast/ca.crt </dev/null 2>&1 || true"
-    shown = site.cluster.lab.run(FIRST, check)
-    assert "BEGIN CERTIFICATE" in shown
-    assert "Verify return code: 0 (ok)" in shown
+    handshake = site.cluster.lab.run(FIRST, check)
+    assert "BEGIN CERTIFICATE" in handshake
+    assert "Verify return code: 0 (ok)" in handshake
 
 
 def test_a_stream_replicates_and_confirms(site: Site) -> None:
@@ -161,7 +164,7 @@ def test_a_disk_limit_that_would_block_publishers_is_refused(site: Site) -> None
 
 def test_a_stuck_stream_and_wrong_limits_do_not_block_their_repair(site: Site) -> None:
     lab = site.cluster.lab
-    began = {host: site.cluster.started(host) for host in MEMBERS}
+    start_times = {host: site.cluster.started(host) for host in MEMBERS}
     # This stream's replicas could not reconnect after a restart either.
     site.cluster.api(FIRST, "/queues/app/events", "DELETE")
     events = site.queues.pop("events")
@@ -181,28 +184,28 @@ def test_a_stuck_stream_and_wrong_limits_do_not_block_their_repair(site: Site) -
         site.queues["events"] = events
     assert site.get("/queues/app/stuck") is None
     assert site.get("/health/checks/alarms") == {"status": "ok"}
-    assert not {site.cluster.started(host) for host in MEMBERS} & set(began.values())
+    assert not {site.cluster.started(host) for host in MEMBERS} & set(start_times.values())
 
 
 @pytest.mark.full
 def test_a_replaced_member_gets_the_version_and_the_replicas_of_the_cluster(site: Site) -> None:
-    """Its classic queue needs confirmation, a newer version is on offer, and the others have a restart pending."""
+    """Its classic queue needs confirmation, a newer version is available, and the others have a pending restart."""
     lab = site.cluster.lab
     site.cluster.api(FIRST, "/queues/app/events", "PUT", {"durable": True, "arguments": {"x-queue-type": "stream"}})
     classic = {"durable": True, "arguments": {"x-queue-type": "classic"}}
     site.cluster.api(SECOND, "/queues/app/only-here", "PUT", classic)
     site.cluster.send("only-here", "lost", host=SECOND)
-    began = site.cluster.started(SECOND)
+    start_times = site.cluster.started(SECOND)
     loss = f"rabbitmq/rabbit@{SECOND}.lab.internal"
     refused = output(site.play("remove", remove_host=SECOND), 2)
     assert "app/only-here holds 1 messages" in refused
     assert f"site_give_up={loss}" in refused
-    assert site.cluster.started(SECOND) == began
+    assert site.cluster.started(SECOND) == start_times
     good(site.play("remove", remove_host=SECOND, site_give_up=loss))
     lab.run(SECOND, f"dpkg -r rabbitmq-server; {EMPTY}", timeout=120)
     try:
         lab.run(SECOND, NEXT_SERIES, timeout=180)
-        # With --limit, the version comes from hosts outside the run. The misspelled plugin ends it before the join.
+        # With --limit, the version comes from hosts outside the run. The misspelled plugin aborts before the join.
         stopped = site.play("site", "--limit", SECOND, rabbitmq_plugins=["rabbitmq_shoval"])
         assert "_shoval is not installed" in output(stopped, 2)
         installed = newer_packages.versions(lab, (FIRST, SECOND), ["rabbitmq-server"])
@@ -219,18 +222,18 @@ def test_a_replaced_member_gets_the_version_and_the_replicas_of_the_cluster(site
 def test_erlang_changes_only_in_an_upgrade(site: Site) -> None:
     lab = site.cluster.lab
     assert '"erlang-.*"' in lab.run(THIRD, "apt-config dump Unattended-Upgrade::Package-Blacklist")
-    began = {host: site.cluster.started(host) for host in MEMBERS}
+    start_times = {host: site.cluster.started(host) for host in MEMBERS}
     newer_packages.offer(lab, [THIRD], ["erlang-xmerl"], "1")
     try:
         good(site.play("upgrade"))
     finally:
         newer_packages.withdraw(lab, [THIRD])
     assert newer_packages.versions(lab, [THIRD], ["erlang-xmerl"])[THIRD]["erlang-xmerl"].endswith("+lab1")
-    assert [host for host in MEMBERS if site.cluster.started(host) != began[host]] == [THIRD]
+    assert [host for host in MEMBERS if site.cluster.started(host) != start_times[host]] == [THIRD]
 
 
 def test_an_export_is_declared_by_naming_its_file(site: Site, tmp_path: Path) -> None:
-    """When it is no longer named, a queue with an unacknowledged message stays."""
+    """When the file is no longer listed, a queue with an unacknowledged message is kept."""
     lab, template = site.cluster.lab, "{{ not a template }}"
     export = site.get("/definitions")
     export["vhosts"].append({"name": "moved", "metadata": {"description": template}})

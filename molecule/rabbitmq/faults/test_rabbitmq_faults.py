@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What a cluster lives through: settings change, a configuration is bad, members are down, leave, come back empty."""
+"""Fault tests: changed and invalid settings, and members that are down, removed or have lost their data."""
 
 from __future__ import annotations
 
@@ -21,11 +21,11 @@ START = "systemctl unmask --runtime -q rabbitmq-server; systemctl start rabbitmq
 
 def test_settings_change_one_member_at_a_time_and_no_message_is_lost(rabbitmq: Cluster) -> None:
     rabbitmq.whole()
-    began = {host: rabbitmq.started(host) for host in MEMBERS}
+    start_times = {host: rabbitmq.started(host) for host in MEMBERS}
     rabbitmq.send("orders", "kept")
     good(rabbitmq.play("site", "-e", json.dumps({"rabbitmq_settings": {"channel_max": 1000}})))
     after = {host: rabbitmq.started(host) for host in MEMBERS}
-    assert not set(after.values()) & set(began.values())
+    assert not set(after.values()) & set(start_times.values())
     assert rabbitmq.take("orders") == ["kept"]
     good(rabbitmq.play("site"))
     unchanged(rabbitmq.play("site", "--check"))
@@ -33,27 +33,27 @@ def test_settings_change_one_member_at_a_time_and_no_message_is_lost(rabbitmq: C
 
 @pytest.mark.contract
 def test_a_bad_configuration_is_refused_before_anything_changed(rabbitmq: Cluster) -> None:
-    began = {host: rabbitmq.started(host) for host in MEMBERS}
-    for wrong in ({"channel_max": "many"}, {"chanel_max": 1}):
-        done = rabbitmq.play("site", "-e", json.dumps({"rabbitmq_settings": wrong}))
-        assert done.returncode == 2
-        assert next(iter(wrong)) in done.stdout, done.stdout[-3000:]
-    assert {host: rabbitmq.started(host) for host in MEMBERS} == began
+    start_times = {host: rabbitmq.started(host) for host in MEMBERS}
+    for invalid in ({"channel_max": "many"}, {"chanel_max": 1}):
+        result = rabbitmq.play("site", "-e", json.dumps({"rabbitmq_settings": invalid}))
+        assert result.returncode == 2
+        assert next(iter(invalid)) in result.stdout, result.stdout[-3000:]
+    assert {host: rabbitmq.started(host) for host in MEMBERS} == start_times
     unchanged(rabbitmq.play("site", "--check"))
 
 
 @pytest.mark.contract
 @pytest.mark.long
 def test_the_guard_spares_nobody_while_a_member_is_down(rabbitmq: Cluster) -> None:
-    """And the member that is down comes back by the same run."""
+    """The member that is down is restarted, and the next run succeeds."""
     down, up = MEMBERS[2], MEMBERS[1]
     rabbitmq.lab.run(down, STOP)
     try:
         changed = ("-e", json.dumps({"rabbitmq_settings": {"channel_max": 1001}}), "--limit", up)
-        done = rabbitmq.play("site", *changed)
-        assert done.returncode == 2
-        assert f"{up} may not stop now: " in done.stdout, done.stdout[-3000:]
-        assert f"{down} is down" in done.stdout
+        result = rabbitmq.play("site", *changed)
+        assert result.returncode == 2
+        assert f"{up} may not stop now: " in result.stdout, result.stdout[-3000:]
+        assert f"{down} is down" in result.stdout
     finally:
         rabbitmq.lab.run(down, START, timeout=300)
     rabbitmq.whole()
@@ -62,22 +62,22 @@ def test_the_guard_spares_nobody_while_a_member_is_down(rabbitmq: Cluster) -> No
 
 @pytest.mark.full
 def test_what_is_declared_no_more_goes_unless_it_holds_messages(rabbitmq: Cluster) -> None:
-    more = {
+    vhosts = {
         "extra": {"queues": {"full": {}, "empty": {}}},
         "app": {"queues": {"orders": {"arguments": {"x-delivery-limit": 5}}}},
     }
-    good(rabbitmq.play("site", "-e", json.dumps({"rabbitmq_vhosts": more})))
+    good(rabbitmq.play("site", "-e", json.dumps({"rabbitmq_vhosts": vhosts})))
     for user in ("holdfast", "holdfast_b"):
-        rights = {"configure": ".*", "write": ".*", "read": ".*"}
-        rabbitmq.api(MEMBERS[0], f"/permissions/extra/{user}", "PUT", rights)
+        permissions = {"configure": ".*", "write": ".*", "read": ".*"}
+        rabbitmq.api(MEMBERS[0], f"/permissions/extra/{user}", "PUT", permissions)
     body = {"properties": {}, "payload_encoding": "string", "routing_key": "full", "payload": "x"}
     assert rabbitmq.api(MEMBERS[0], "/exchanges/extra/amq.default/publish", "POST", body) == {"routed": True}
-    more["extra"] = {"queues": {}}
-    done = rabbitmq.play("site", "-e", json.dumps({"rabbitmq_vhosts": more}))
-    good(done)
-    assert "queue extra/full is declared no more, and holds 1 messages" in " ".join(done.stderr.split())
-    left = {queue["name"] for queue in rabbitmq.api(MEMBERS[0], "/queues/extra?columns=name")}
-    assert left == {"full"}
+    vhosts["extra"] = {"queues": {}}
+    result = rabbitmq.play("site", "-e", json.dumps({"rabbitmq_vhosts": vhosts}))
+    good(result)
+    assert "queue extra/full is declared no more, and holds 1 messages" in " ".join(result.stderr.split())
+    remaining = {queue["name"] for queue in rabbitmq.api(MEMBERS[0], "/queues/extra?columns=name")}
+    assert remaining == {"full"}
     good(rabbitmq.play("site", "-e", "site_give_up=rabbitmq/extra"))
     assert "extra" not in {vhost["name"] for vhost in rabbitmq.api(MEMBERS[0], "/vhosts?columns=name")}
     unchanged(rabbitmq.play("site"))
@@ -99,19 +99,19 @@ def test_a_member_that_lost_its_data_gets_them_back(rabbitmq: Cluster) -> None:
 @pytest.mark.full
 @pytest.mark.parametrize("dead", [False, True])
 def test_a_member_leaves_and_comes_back(rabbitmq: Cluster, dead: bool) -> None:
-    leaves = MEMBERS[1]
+    removed = MEMBERS[1]
     rabbitmq.send("orders", "kept")
     if dead:
-        rabbitmq.lab.stop(leaves)
+        rabbitmq.lab.stop(removed)
     try:
-        good(rabbitmq.lab.make("remove", f"HOST={leaves}", "SERVICE=rabbitmq"))
+        good(rabbitmq.lab.make("remove", f"HOST={removed}", "SERVICE=rabbitmq"))
         assert len(rabbitmq.api(MEMBERS[0], "/nodes?columns=name")) == 2
     finally:
         if dead:
-            rabbitmq.lab.start(leaves)
+            rabbitmq.lab.start(removed)
     good(rabbitmq.play("site"))
     rabbitmq.whole()
-    assert rabbitmq.take("orders", leaves) == ["kept"]
+    assert rabbitmq.take("orders", removed) == ["kept"]
     good(rabbitmq.play("verify"))
 
 
@@ -121,17 +121,17 @@ def test_a_killed_forming_ends_in_one_cluster(rabbitmq: Cluster, when: str) -> N
     for host in MEMBERS:
         rabbitmq.lab.run(host, EMPTY, timeout=120)
     refused = rabbitmq.play("site")
-    named = re.search(r"site_give_up=(rabbitmq/[0-9a-f]+)", refused.stdout)
-    assert named, refused.stdout[-3000:]
-    anew = ("-e", f"site_give_up={named[1]}")
-    rabbitmq.lab.killed(ROOT / "playbooks/site.yml", "--tags", "rabbitmq", *anew, when=when, after=1)
-    good(rabbitmq.play("site", *anew))
+    match = re.search(r"site_give_up=(rabbitmq/[0-9a-f]+)", refused.stdout)
+    assert match, refused.stdout[-3000:]
+    confirm = ("-e", f"site_give_up={match[1]}")
+    rabbitmq.lab.killed(ROOT / "playbooks/site.yml", "--tags", "rabbitmq", *confirm, when=when, after=1)
+    good(rabbitmq.play("site", *confirm))
     good(rabbitmq.play("verify"))
 
 
 @pytest.mark.full
 def test_empty_hosts_get_the_lost_cluster_back(rabbitmq: Cluster) -> None:
-    """All members are lost: no new cluster takes the place of the old one, which comes back from its copy."""
+    """After all members are lost, bootstrap is refused and the old cluster is restored from its backup."""
     rabbitmq.api(MEMBERS[0], "/queues/app/by-hand", "PUT", {"durable": True})
     good(rabbitmq.play("backup"))
     for host in MEMBERS:
@@ -168,34 +168,34 @@ def test_a_restore_keeps_current_passwords_policies_and_messages(rabbitmq: Clust
 
 @pytest.mark.full
 def test_messages_go_to_another_site_as_well(rabbitmq: Cluster) -> None:
-    """By a shovel, as the page has it. Another virtual host, at another member, stands for the other site."""
-    there = (
+    """Use a shovel as documented. A virtual host on another member simulates the other site."""
+    destination = (
         "amqps://{{ rabbitmq_admin_user }}:{{ rabbitmq_admin_password | urlencode }}@{{ rabbitmq_members[1].fqdn }}"
         ":5671/holdfast?cacertfile=/etc/holdfast/ca.crt&verify=verify_peer"
         "&server_name_indication={{ rabbitmq_members[1].fqdn }}"
     )
-    ends = {
+    shovel = {
         **{"src-protocol": "amqp091", "src-uri": "amqp:///app", "src-queue": "orders-away"},
-        **{"dest-protocol": "amqp091", "dest-uri": there, "dest-queue": "arrived", "ack-mode": "on-confirm"},
+        **{"dest-protocol": "amqp091", "dest-uri": destination, "dest-queue": "arrived", "ack-mode": "on-confirm"},
     }
     app = {
         "exchanges": {"all": {"type": "fanout"}},
         "queues": {"orders": {"arguments": {"x-delivery-limit": 5}}, "orders-away": {}},
         "bindings": [{"source": "all", "queue": "orders"}, {"source": "all", "queue": "orders-away"}],
-        "parameters": {"shovel": {"away": ends}},
+        "parameters": {"shovel": {"away": shovel}},
     }
-    wish = {"rabbitmq_plugins": ["rabbitmq_shovel"], "rabbitmq_vhosts": {"app": app, "tasks": {}}}
+    variables = {"rabbitmq_plugins": ["rabbitmq_shovel"], "rabbitmq_vhosts": {"app": app, "tasks": {}}}
     arrived = {"durable": True, "arguments": {"x-queue-type": "quorum"}}
     rabbitmq.api(MEMBERS[0], "/queues/holdfast/arrived", "PUT", arrived)
     try:
-        good(rabbitmq.play("site", "-e", json.dumps(wish)))
+        good(rabbitmq.play("site", "-e", json.dumps(variables)))
         body = {"properties": {"delivery_mode": 2}, "payload_encoding": "string", "routing_key": "", "payload": "kept"}
         assert rabbitmq.api(MEMBERS[0], "/exchanges/app/all/publish", "POST", body) == {"routed": True}
-        take = {"count": 9, "ackmode": "ack_requeue_false", "encoding": "auto"}
-        got = eventually(
-            lambda: rabbitmq.api(MEMBERS[0], "/queues/holdfast/arrived/get", "POST", take), 60, "it has arrived"
+        request = {"count": 9, "ackmode": "ack_requeue_false", "encoding": "auto"}
+        received = eventually(
+            lambda: rabbitmq.api(MEMBERS[0], "/queues/holdfast/arrived/get", "POST", request), 60, "the message arrives"
         )
-        assert [message["payload"] for message in got] == rabbitmq.take("orders") == ["kept"]
+        assert [message["payload"] for message in received] == rabbitmq.take("orders") == ["kept"]
     finally:
         rabbitmq.api(MEMBERS[0], "/queues/holdfast/arrived", "DELETE")
         good(rabbitmq.play("site"))

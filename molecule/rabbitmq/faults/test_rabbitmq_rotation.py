@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Passwords are replaced while applications send: no message fails, wherever the controller is killed."""
+"""Rotate passwords while applications publish. No message may fail, even if the controller is killed."""
 
 from __future__ import annotations
 
@@ -25,13 +25,13 @@ EVERY = ",".join(SECRETS)
 
 @dataclass
 class Rotation(Rotations):
-    """Rotations of the passwords of RabbitMQ."""
+    """RabbitMQ password rotations."""
 
     def known(self) -> dict[str, str]:
         return {secret: self.lab.secret(secret) for secret in SECRETS}
 
     def clients(self, name: str) -> AbstractContextManager[list[Entry]]:
-        """Two hosts send all the while, with what their files say; a busy machine may let them wait."""
+        """Publish continuously from two hosts using their credential files. The timeout allows for a busy machine."""
         clients = {
             host: {"credentials": FILE, "lifetime": lifetime, "timeout": 30} for host, lifetime in WRITERS.items()
         }
@@ -40,7 +40,7 @@ class Rotation(Rotations):
 
 @pytest.fixture(scope="module")
 def rotation(lab: RunningLab) -> Rotation:
-    """Rotations, with both hosts that write ready for it."""
+    """The rotation helper, with both publisher hosts prepared."""
     rotation = Rotation(lab, {"secret": SECRETS[0], "path": FILE})
     rotation.prepare()
     return rotation
@@ -50,9 +50,9 @@ def rotation(lab: RunningLab) -> Rotation:
 def test_new_passwords_while_applications_send(rotation: Rotation, capsys: pytest.CaptureFixture[str]) -> None:
     before = rotation.known()
     with rotation.clients("rabbitmq-rotation") as entries:
-        begun = time.monotonic()
+        start = time.monotonic()
         result = rotation.rotate(EVERY, "--diff")
-        seconds = time.monotonic() - begun
+        seconds = time.monotonic() - start
     assert result.returncode == 0, result.stdout[-3000:]
     after = rotation.known()
     assert not set(after.values()) & set(before.values())
@@ -63,7 +63,7 @@ def test_new_passwords_while_applications_send(rotation: Rotation, capsys: pytes
 
 @pytest.mark.full
 def test_killed_anywhere(rotation: Rotation, capsys: pytest.CaptureFixture[str]) -> None:
-    """A run is killed at one point, the next one at the point after it, and so on to the end of the rotation."""
+    """Kill each run one step later than the previous run, until the rotation completes."""
     before = rotation.known()
     with rotation.clients("rabbitmq-killed") as entries:
         kills = rotation.killed_along(EVERY, [(point, 0.4) for point in JOURNALED])
@@ -74,15 +74,15 @@ def test_killed_anywhere(rotation: Rotation, capsys: pytest.CaptureFixture[str])
 
 @pytest.mark.full
 def test_a_new_cookie_stops_nobody(rotation: Rotation, rabbitmq: Cluster) -> None:
-    """Not even when the run is killed while it tells the members. A member that comes back is known by the new one."""
+    """Also when the run is killed while it applies the cookie. A restarted member rejoins with the new cookie."""
     rabbitmq.whole()
     cookie, old = "rabbitmq/cookie", rotation.lab.secret("rabbitmq/cookie")
-    began = {host: rabbitmq.started(host) for host in MEMBERS}
+    start_times = {host: rabbitmq.started(host) for host in MEMBERS}
     with rotation.clients("rabbitmq-cookie"):
         rotation.killed(cookie, within("switched", "Ask the live cluster"), 2)
         result = rotation.rotate(cookie)
     assert result.returncode == 0, result.stdout[-3000:]
-    assert {host: rabbitmq.started(host) for host in MEMBERS} == began
+    assert {host: rabbitmq.started(host) for host in MEMBERS} == start_times
     new = rotation.lab.secret(cookie)
     assert new != old
     ping = "RABBITMQ_ERLANG_COOKIE=$(cat) rabbitmq-diagnostics -q ping >/dev/null 2>&1 && echo in || echo out"

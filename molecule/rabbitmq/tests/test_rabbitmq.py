@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What a member looks like from outside: who gets in, what is encrypted, and what lies where."""
+"""Black-box tests of a member: authentication, encryption and files."""
 
 from __future__ import annotations
 
@@ -22,8 +22,8 @@ def test_what_is_secret_is_its_owners_alone(rabbitmq: Cluster, host: str) -> Non
         "/etc/rabbitmq/conf.d/10-first-start.conf": "640 root",
         "/etc/rabbitmq": "755 root",
     }
-    said = rabbitmq.lab.run(host, f"stat -c '%a %U' {' '.join(files)}").splitlines()
-    assert said == list(files.values())
+    output = rabbitmq.lab.run(host, f"stat -c '%a %U' {' '.join(files)}").splitlines()
+    assert output == list(files.values())
 
 
 def test_queues_have_a_replica_in_each_zone(rabbitmq: Cluster) -> None:
@@ -33,7 +33,7 @@ def test_queues_have_a_replica_in_each_zone(rabbitmq: Cluster) -> None:
 
 
 def test_a_user_gets_in_with_today_s_password_alone(rabbitmq: Cluster) -> None:
-    """As an application does, from a host of another tier; the user that is not in use has no password."""
+    """Log in like an application, from a host in another tier. The inactive user has no password."""
     user, password = rabbitmq.lab.credential("rabbitmq/app")
     other = {"app_a": "app_b", "app_b": "app_a"}[user]
     rabbitmq.prepare("app-c1", "tests")
@@ -48,40 +48,44 @@ try:
 except Exception as error:
     print(type(error).__name__)
 """
-    said = [
-        rabbitmq.lab.run("app-c1", f"python3 -c '{login}'", json.dumps([rabbitmq.lab.address("data-b1"), *who])).strip()
-        for who in ((user, password), (user, "wrong"), (other, password), (other, ""), ("guest", "guest"))
+    output = [
+        rabbitmq.lab.run(
+            "app-c1", f"python3 -c '{login}'", json.dumps([rabbitmq.lab.address("data-b1"), *login_pair])
+        ).strip()
+        for login_pair in ((user, password), (user, "wrong"), (other, password), (other, ""), ("guest", "guest"))
     ]
-    assert said == ["in", *["ProbableAuthenticationError"] * 4]
+    assert output == ["in", *["ProbableAuthenticationError"] * 4]
 
 
 def test_nobody_talks_in_the_clear(rabbitmq: Cluster) -> None:
     open_ = rabbitmq.lab.run("data-a1", "ss -Hlnt | awk '{print $4}' | sed 's/.*://' | sort -nu").split()
     assert {"5671", "15671", "25672"} <= set(open_)
     assert not {"5672", "15672"} & set(open_)
-    shown = "openssl s_client -connect data-a1.lab.internal:25672 -CAfile /etc/holdfast/ca.crt </dev/null 2>&1 || true"
-    assert "Verify return code: 0 (ok)" in rabbitmq.lab.run("data-b1", shown)
+    command = (
+        "openssl s_client -connect data-a1.lab.internal:25672 -CAfile /etc/holdfast/ca.crt </dev/null 2>&1 || true"
+    )
+    assert "Verify return code: 0 (ok)" in rabbitmq.lab.run("data-b1", command)
 
 
 def test_rabbitmqctl_hears_from_all_members(rabbitmq: Cluster) -> None:
-    def heard(host: str) -> bool:
-        said = rabbitmq.lab.run(host, "rabbitmqctl -q -t 30 list_queues -p app name messages consumers")
-        return {line.split()[0] for line in said.splitlines()} >= {"orders", "dead"}
+    def lists_all_queues(host: str) -> bool:
+        output = rabbitmq.lab.run(host, "rabbitmqctl -q -t 30 list_queues -p app name messages consumers")
+        return {line.split()[0] for line in output.splitlines()} >= {"orders", "dead"}
 
-    for host in MEMBERS:  # of a busy one it hears {:badrpc, ...}
-        eventually(partial(heard, host), 60, f"{host} hears from all")
+    for host in MEMBERS:  # a busy member replies with {:badrpc, ...}
+        eventually(partial(lists_all_queues, host), 60, f"{host} gets replies from all members")
 
 
 def test_the_metrics_are_there(rabbitmq: Cluster) -> None:
-    ask = """
+    script = """
 import ssl, urllib.request
 tls = ssl.create_default_context(cafile="/etc/holdfast/ca.crt")
 print(urllib.request.urlopen("https://data-a1.lab.internal:15691/metrics", context=tls).read().decode())
 """
-    assert "rabbitmq_queues" in rabbitmq.lab.run("data-a1", f"python3 -c '{ask}'")
+    assert "rabbitmq_queues" in rabbitmq.lab.run("data-a1", f"python3 -c '{script}'")
 
 
 def test_the_first_run_leaves_a_copy_in_each_store(rabbitmq: Cluster) -> None:
-    found = [rabbitmq.lab.run(host, "cat /var/lib/holdfast/backup/rabbitmq/last.json || true") for host in MEMBERS]
-    made = next(json.loads(text)["repositories"] for text in found if text)
-    assert {name for name, result in made.items() if result["id"]} == {"backup-a1", "backup-b1"}
+    reports = [rabbitmq.lab.run(host, "cat /var/lib/holdfast/backup/rabbitmq/last.json || true") for host in MEMBERS]
+    repositories = next(json.loads(text)["repositories"] for text in reports if text)
+    assert {name for name, result in repositories.items() if result["id"]} == {"backup-a1", "backup-b1"}

@@ -1,9 +1,9 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Talking to the members of a RabbitMQ cluster through their management interface (rabbitmq.com/docs/management).
+"""Client for the RabbitMQ management API (rabbitmq.com/docs/management).
 
-One call of it carries what would take a dozen starts of rabbitmqctl, and a password never stands on a command line.
+One request replaces a dozen rabbitmqctl invocations, and passwords never appear on a command line.
 """
 
 from __future__ import annotations
@@ -17,86 +17,86 @@ from typing import Any
 from ansible_collections.holdfast.platform.plugins.module_utils._cluster import members
 from ansible_collections.holdfast.platform.plugins.module_utils._cluster.members import Refused, Unreachable
 
-#: How a module is told to reach the cluster; the fragment `rabbitmq` documents it.
+#: Connection options shared by the modules; documented in the doc fragment `rabbitmq`.
 ACCESS: dict[str, dict[str, Any]] = {**members.ACCESS, "nodes": {"type": "dict", "required": True}}
-#: Seconds for an answer about all that a cluster has.
+#: Timeout in seconds for a request that covers the whole cluster.
 ALL = 120
-#: Seconds for a vhost to go: its queues are deleted one by one, some twenty a second, for as long as somebody waits.
+#: Timeout in seconds for deleting a vhost. Its queues are deleted at about 20 per second, only while the client waits.
 EMPTIED = 3600
-CRITICAL = "queues would lose their majority"
+CRITICAL = "queues would lose quorum"
 
 
 class Client(members.Client):
-    """Talks to the members' management interfaces."""
+    """A client for the management API of each member."""
 
     root = "/api"
 
     def __init__(self, members: Mapping[str, str], ca: str, user: str, password: str) -> None:
-        """Keep how to connect; nothing is opened yet."""
+        """Store the connection settings without connecting."""
         super().__init__(members, ca, user, password)
-        self._headers["Accept"] = "*/*"  # some answers have no type, and are refused to who wants one
+        self._headers["Accept"] = "*/*"  # some responses have no content type, so requesting one fails
 
     def explain(self, status: int, text: str, method: str) -> str:  # noqa: ARG002 - the interface
-        """Say in words what RabbitMQ says as JSON: a reason, and what it concerns."""
+        """Convert a JSON error response to a message with the reason and the affected objects."""
         if status == HTTPStatus.UNAUTHORIZED:
             return "wrong user name or password"
         try:
-            said = json.loads(text)
-            queues = [str(one["readable_name"]) for one in said.get("queues", ())]
-            alarms = [f"{one['resource']} of {one['node']}" for one in said.get("alarms", ())]
+            body = json.loads(text)
+            queues = [str(item["readable_name"]) for item in body.get("queues", ())]
+            alarms = [f"{item['resource']} of {item['node']}" for item in body.get("alarms", ())]
         except (ValueError, LookupError, AttributeError, TypeError):
             return f"HTTP {status}: {text[:500] or 'no reason given'}"
         if queues:
             return f"{CRITICAL}: {', '.join(queues[:10])}"
-        return f"alarms are up: {', '.join(alarms)}" if alarms else str(said.get("reason") or text[:500])
+        return f"active alarms: {', '.join(alarms)}" if alarms else str(body.get("reason") or text[:500])
 
     def objection(self, member: str, check: str) -> str:
-        """Return what one of a member's health checks objects to; empty when it is content."""
+        """Run a health check on a member and return the reason for its failure, or an empty string if it passes."""
         try:
             self.ask(member, f"/health/checks/{check}")
         except Refused as refusal:
             if refusal.status != HTTPStatus.SERVICE_UNAVAILABLE:
                 raise
-            # The answer is about the cluster: the address of the member that gave it would mislead.
+            # The result applies to the cluster, so the address of the responding member would be misleading.
             return str(refusal).removeprefix(f"{self.members[member]}: ")
         return ""
 
 
 def client(given: Mapping[str, Any]) -> Client:
-    """Make the client that ACCESS describes."""
+    """Create a client from the ACCESS options."""
     return Client(given["members"], given["ca"], given["user"], given["password"])
 
 
 @dataclass(frozen=True)
 class View:
-    """What one member says: the cluster's nodes, with whether each runs, and with whom it lost touch."""
+    """One member's view of the cluster: whether each node is running, and which nodes are partitioned."""
 
     nodes: Mapping[str, bool] = field(default_factory=dict)
     parted: Sequence[str] = ()
 
 
 def look(asked: Client, member: str) -> View:
-    """Ask one member. Raises Failed."""
+    """Query one member for its view of the cluster. Raises Failed."""
     nodes = asked.ask(member, "/nodes?columns=name,running,partitions")
-    parted = sorted({other for node in nodes for other in node.get("partitions") or ()})
-    return View({node["name"]: bool(node.get("running")) for node in nodes}, parted)
+    partitioned = sorted({other for node in nodes for other in node.get("partitions") or ()})
+    return View({node["name"]: bool(node.get("running")) for node in nodes}, partitioned)
 
 
 def views(asked: Client) -> dict[str, View | str]:
-    """Ask all members: what each says, or why it gives no answer. Raises Refused for a wrong login."""
-    found: dict[str, View | str] = {}
+    """Return each member's view, or the error from querying it. Raises Refused if authentication fails."""
+    results: dict[str, View | str] = {}
     for member in asked.members:
         try:
-            found[member] = look(asked, member)
+            results[member] = look(asked, member)
         except Refused as refusal:
             if refusal.status == HTTPStatus.UNAUTHORIZED:
                 raise
-            found[member] = str(refusal)
+            results[member] = str(refusal)
         except Unreachable as error:
-            found[member] = str(error)
-    return found
+            results[member] = str(error)
+    return results
 
 
-def living(found: Mapping[str, View | str]) -> list[str]:
-    """Name the members that gave an answer."""
-    return [member for member, view in found.items() if isinstance(view, View)]
+def living(results: Mapping[str, View | str]) -> list[str]:
+    """List the members that responded."""
+    return [member for member, view in results.items() if isinstance(view, View)]

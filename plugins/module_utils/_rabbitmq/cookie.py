@@ -1,10 +1,10 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The cookie that members know each other by: a server that runs gets a new one without a restart.
+"""Change the Erlang cookie of a running server without a restart.
 
-A server knows one cookie, and asks for it when a connection begins (erlang:set_cookie/1). Connections that are open
-stay, so a cluster whose members change it within seconds goes on.
+A server has only one cookie and checks it when a connection is established (erlang:set_cookie/1). Existing connections
+stay open, so the cluster keeps working if all members change the cookie within seconds.
 """
 
 from __future__ import annotations
@@ -14,26 +14,26 @@ from pathlib import Path
 from ansible_collections.holdfast.platform.plugins.module_utils._host import durable
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed, run
 
-#: What the server is to have, and reads when it starts.
+#: The configured cookie, which the server reads at startup.
 WANTED = Path("/etc/holdfast/rabbitmq/home/.erlang.cookie")
-#: What it has: its unit writes that down at each start.
+#: The cookie in use. The systemd unit records it at each start.
 KNOWN = Path("/run/holdfast-rabbitmq.cookie")
-#: The server reads the file itself, so that the cookie is in no argument.
+#: The server reads the file itself, so the cookie never appears in a command line argument.
 TAKE = '{{ok, Text}} = file:read_file("{path}"), erlang:set_cookie(binary_to_atom(string:trim(Text))).'
 
 
-def differs(wanted: Path = WANTED, known: Path = KNOWN) -> bool:
-    """Tell whether a server that runs has another cookie than it is to have."""
-    return known.exists() and known.read_bytes() != wanted.read_bytes()
+def differs(wanted: Path = WANTED, active: Path = KNOWN) -> bool:
+    """Return whether the running server's cookie differs from the configured one."""
+    return active.exists() and active.read_bytes() != wanted.read_bytes()
 
 
 def settle(wanted: Path = WANTED, known: Path = KNOWN) -> None:
-    """Let the server that runs take the new one. Raises Failed."""
-    # One that was cut off here has let it take the new one already, and has not written that down.
+    """Apply the configured cookie to the running server. Raises Failed."""
+    # An interrupted run may have applied the new cookie without recording it.
     for cookie in (known, wanted):
-        login = {"RABBITMQ_ERLANG_COOKIE": cookie.read_text(encoding="utf-8").strip()}
-        done = run(["rabbitmqctl", "-q", "eval", TAKE.format(path=wanted)], env=login, timeout=120, check=False)
-        if done.status == 0:
+        env = {"RABBITMQ_ERLANG_COOKIE": cookie.read_text(encoding="utf-8").strip()}
+        result = run(["rabbitmqctl", "-q", "eval", TAKE.format(path=wanted)], env=env, timeout=120, check=False)
+        if result.status == 0:
             durable.write(known, wanted.read_text(encoding="utf-8"), 0o600)
             return
-    raise Failed(f"the server does not take its new cookie: {(done.err or done.out).strip()[:1000]}")
+    raise Failed(f"cannot apply the new cookie to the server: {(result.err or result.out).strip()[:1000]}")

@@ -11,8 +11,8 @@ from typing import Any
 
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed, run
 
-#: Debian's rabbitmqctl passes its arguments through a shell, and prints the result as an Erlang term. So data travels
-#: as Base64 in both directions, and code must not contain a dollar sign, a backslash or a backtick.
+#: Debian's rabbitmqctl passes its arguments through a shell and prints the result as an Erlang term. Data is therefore
+#: Base64-encoded in both directions, and code must not contain a dollar sign, a backslash or a backtick.
 FRAME = (
     'Input = rabbit_json:decode(base64:decode(<<"{data}">>)),'
     " Output = begin {code} end,"
@@ -22,14 +22,14 @@ FRAME = (
 
 def evaluate(node: str, code: str, data: object = None, seconds: float = 120) -> Any:
     """Run code on a node, with data in the variable `Input`, and return its value. Raises Failed."""
-    text = FRAME.format(data=base64.b64encode(json.dumps(data).encode()).decode(), code=" ".join(code.split()))
+    expression = FRAME.format(data=base64.b64encode(json.dumps(data).encode()).decode(), code=" ".join(code.split()))
     try:
-        done = run(["rabbitmqctl", "-q", "-n", node, "eval", text], timeout=seconds, check=False)
+        result = run(["rabbitmqctl", "-q", "-n", node, "eval", expression], timeout=seconds, check=False)
     except Failed as error:  # its message starts with the whole command line
         raise Failed(f"rabbitmqctl eval on {node}: {str(error).rpartition(': ')[2]}") from error
-    if done.status:
-        raise Failed(f"rabbitmqctl eval on {node}: {(done.err.strip() or done.out.strip())[:500]}")
+    if result.status:
+        raise Failed(f"rabbitmqctl eval on {node}: {(result.err.strip() or result.out.strip())[:500]}")
     try:
-        return json.loads(base64.b64decode(done.out.strip().rpartition("\n")[2].strip('"'), validate=True))
+        return json.loads(base64.b64decode(result.out.strip().rpartition("\n")[2].strip('"'), validate=True))
     except ValueError:
-        raise Failed(f"rabbitmqctl eval on {node}: unexpected output: {done.out.strip()[:500]}") from None
+        raise Failed(f"rabbitmqctl eval on {node}: unexpected output: {result.out.strip()[:500]}") from None

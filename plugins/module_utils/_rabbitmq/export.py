@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Definitions files, as the management UI and `rabbitmqctl export_definitions` write them, as declared objects."""
+"""Convert definitions exports (from the management UI or `rabbitmqctl export_definitions`) to declared objects."""
 
 from __future__ import annotations
 
@@ -12,23 +12,23 @@ from ansible_collections.holdfast.platform.plugins.module_utils._host.run import
 from ansible_collections.holdfast.platform.plugins.module_utils._rabbitmq import model
 from ansible_collections.holdfast.platform.plugins.module_utils._rabbitmq.model import Key, Objects, Password
 
-#: Every export has the default user, whose password is public.
+#: Every export includes the default user, whose password is publicly known.
 SKIPPED_USERS = (*model.OWN_USERS, "guest")
 
 
 def declared(documents: Iterable[Mapping[str, Any]]) -> tuple[Objects, dict[str, Password]]:
-    """Return the objects and the passwords of files, each given as `file` and `content`. Raises Failed."""
+    """Return the objects and passwords in the documents, each with `file` and `content`. Raises Failed."""
     objects: Objects = {}
     passwords: dict[str, Password] = {}
     files: dict[Key, str] = {}
     for document in documents:
         file = str(document["file"])
         entries = {model.identity(section, entry): entry for section, entry in _entries(file, document["content"])}
-        found = {key: model.essence(key[0], entry) for key, entry in entries.items()}
-        for key in set(found) - model.transient(found):
+        parsed = {key: model.essence(key[0], entry) for key, entry in entries.items()}
+        for key in set(parsed) - model.transient(parsed):
             if model.vhost_of(key) == model.OWN_VHOST or model.user_of(key) in SKIPPED_USERS:
                 continue
-            if objects.setdefault(key, found[key]) != found[key]:
+            if objects.setdefault(key, parsed[key]) != parsed[key]:
                 raise Failed(f"{file}: {model.describe(key)} differs from the one in {files[key]}; remove one of them")
             files[key] = file
             if key[0] == "users":
@@ -39,7 +39,7 @@ def declared(documents: Iterable[Mapping[str, Any]]) -> tuple[Objects, dict[str,
 def _entries(file: str, content: Any) -> Iterator[tuple[str, Mapping[str, Any]]]:
     if not isinstance(content, Mapping) or not set(content) & set(model.SECTIONS):
         raise Failed(f"{file}: not a RabbitMQ definitions export: it has none of {', '.join(model.SECTIONS)}")
-    # The export of one virtual host names it once, or not at all.
+    # A single-vhost export names the virtual host once at the top level, or not at all.
     vhost = content.get("original_vhost_name")
     if vhost:
         yield "vhosts", {"name": str(vhost), "metadata": content.get("metadata")}
@@ -47,8 +47,8 @@ def _entries(file: str, content: Any) -> Iterator[tuple[str, Mapping[str, Any]]]
         entries = content.get(section) or []
         if not isinstance(entries, list):
             raise Failed(f"{file}: {section}: must be a list")
-        for number, entry in enumerate(entries):
-            where = f"{file}: {section}[{number}]"
+        for index, entry in enumerate(entries):
+            where = f"{file}: {section}[{index}]"
             if not isinstance(entry, Mapping):
                 raise Failed(f"{where}: must be a mapping")
             complete = {"vhost": vhost, "routing_key": "", **entry}
@@ -64,8 +64,8 @@ def _check(where: str, section: str, entry: Mapping[str, Any]) -> None:
             raise Failed(f"{where}.{name}: missing, or not a string{advice}")
     for name, default in {"arguments": {}, "metadata": {}, **defaults}.items():
         value = entry.get(name)
-        kinds: Any = {"tags": (list, str), "value": object}.get(name, type(default))
-        if value not in (None, []) and not isinstance(value, kinds):
+        types: Any = {"tags": (list, str), "value": object}.get(name, type(default))
+        if value not in (None, []) and not isinstance(value, types):
             raise Failed(f"{where}.{name}: must be a {type(default).__name__}, not a {type(value).__name__}")
 
 

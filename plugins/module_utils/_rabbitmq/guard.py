@@ -1,11 +1,11 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The guard of RabbitMQ: every quorum queue, every stream and the cluster itself keep their majority.
+"""The RabbitMQ guard: every quorum queue, every stream and the cluster itself must keep quorum.
 
-A member that has started anew is back when no other one is needed for a majority any more: its replicas follow again
-(`rabbitmq-upgrade await_online_quorum_plus_one` asks the same). Restarting a majority at once can lock 4.2 and newer
-up for good, for their metadata need one, too.
+A restarted member is back in sync once no other member is quorum-critical, which means that its replicas have caught up
+(`rabbitmq-upgrade await_online_quorum_plus_one` checks the same). On 4.2 and later, the metadata store also needs
+quorum, so restarting a majority at once can deadlock the cluster permanently.
 """
 
 from __future__ import annotations
@@ -20,13 +20,13 @@ from ansible_collections.holdfast.platform.plugins.module_utils._rabbitmq import
 from ansible_collections.holdfast.platform.plugins.module_utils._rabbitmq.client import Client, View
 from ansible_collections.holdfast.platform.plugins.module_utils._rabbitmq.replicas import WANTED
 
-#: Within 30 seconds after a node has joined, RabbitMQ adds it to the coordinator of streams.
+#: RabbitMQ adds a node to the stream coordinator within 30 seconds after it joins.
 COORDINATOR = f"{rabbitmq.CRITICAL}: rabbit_stream_coordinator"
 
 
 @dataclass(frozen=True)
 class State:
-    """One look: node names by member, what each member says, why it can't be spared (of those that answer), alarms."""
+    """The cluster state: node name and view by member, why each reachable member is quorum-critical, and alarms."""
 
     nodes: Mapping[str, str]
     views: Mapping[str, View | str]
@@ -34,22 +34,22 @@ class State:
     alarms: Sequence[str] = ()
 
     def _seen(self, name: str) -> bool:
-        """Tell whether another member sees this one run, or it says so itself when nobody else is there."""
+        """Return whether a peer reports the member as running. If no peer responds, use the member's own view."""
         others = [view for member, view in self.views.items() if isinstance(view, View) and member != name]
         own = self.views.get(name)
         seen = others or ([own] if isinstance(own, View) else [])
         return any(view.nodes.get(self.nodes.get(name, ""), False) for view in seen)
 
     def down(self, name: str) -> bool:
-        """Tell whether the member neither answers nor runs in the eyes of the others."""
+        """Return whether the member is unreachable and no peer reports it as running."""
         return not isinstance(self.views.get(name), View) and not self._seen(name)
 
     def leads(self, name: str) -> bool:  # noqa: ARG002 - the interface
-        """Tell whether the member leads: queues have leaders, and a member that stops hands them over by itself."""
+        """Return False: only queues have leaders, and a stopping member transfers their leadership itself."""
         return False
 
     def successor(self, name: str) -> str:  # noqa: ARG002 - the interface
-        """Name nobody, since nobody leads."""
+        """Return an empty string, because the cluster has no leader."""
         return ""
 
     def _unfit(self, name: str) -> str:
@@ -58,48 +58,48 @@ class State:
             return f"{name} is down: {view}"
         stopped = sorted(node for node, runs in view.nodes.items() if not runs)
         if view.parted:
-            return f"{name} has lost touch with {', '.join(view.parted)}"
-        return f"{name} sees that {', '.join(stopped)} does not run" if stopped else ""
+            return f"{name} is partitioned from {', '.join(view.parted)}"
+        return f"{name} reports {', '.join(stopped)} as not running" if stopped else ""
 
     def reasons(self, name: str) -> list[str]:
-        """Say why the member may not stop now. A cluster of one may: nobody else could take over."""
+        """Return why the member cannot be stopped now. A single-member cluster has no failover, so it can stop."""
         own = self.views.get(name)
         if self.down(name) or (isinstance(own, View) and len(own.nodes) == 1):
             return []
-        found = [reason for other in self.views if other != name and (reason := self._unfit(other))]
-        found += [
-            f"{alarm} (free memory or disk space there, or correct rabbitmq_memory or rabbitmq_disk_free)"
+        blockers = [reason for other in self.views if other != name and (reason := self._unfit(other))]
+        blockers += [
+            f"{alarm} (free up memory or disk space on that node, or correct rabbitmq_memory or rabbitmq_disk_free)"
             for alarm in self.alarms
         ]
         needed = self.needed.get(name, "")
         if needed == COORDINATOR and len(self.nodes) >= WANTED:
-            found.append(Passing(needed))
+            blockers.append(Passing(needed))
         elif needed.startswith(rabbitmq.CRITICAL):
-            found.append(f"{needed} (the playbook `verify` names the replicas that are missing or offline)")
+            blockers.append(f"{needed} (the `verify` playbook lists the missing or offline replicas)")
         elif needed:
-            found.append(needed)
-        return list(dict.fromkeys(found))
+            blockers.append(needed)
+        return list(dict.fromkeys(blockers))
 
     def missing(self, name: str, before: State) -> list[str]:
-        """Say what the member still lacks. A queue that could spare nobody before is no reason to wait."""
+        """Return why the member is not back in sync. Queues that were already quorum-critical are ignored."""
         reasons = [reason] if (reason := self._unfit(name)) else []
-        reasons += [] if self._seen(name) else [f"the others don't see {name} run"]
+        reasons += [] if self._seen(name) else [f"the other members do not report {name} as running"]
         new = [why for member, why in self.needed.items() if why and why != before.needed.get(member)]
-        return reasons or [f"replicas of {name} don't follow yet: {why}" for why in new[:1]]
+        return reasons or [f"the replicas on {name} are not in sync yet: {why}" for why in new[:1]]
 
 
 class Adapter:
-    """Reaches every member."""
+    """The guard's interface to a RabbitMQ cluster."""
 
     units = frozenset(("rabbitmq-server.service",))
     leaders = False
 
     def __init__(self, client: Client, nodes: Mapping[str, str]) -> None:
-        """Keep how to reach the members. nodes: what RabbitMQ calls them."""
+        """Store the client. nodes: the RabbitMQ node name of each member."""
         self.client, self.nodes = client, dict(nodes)
 
     def load(self) -> State:
-        """Ask all."""
+        """Query all members for the cluster state."""
         views = rabbitmq.views(self.client)
         needed: dict[str, str] = {}
         alarms: list[str] = []
@@ -115,10 +115,10 @@ class Adapter:
         """Do nothing: see State.leads."""
 
 
-def made(given: Mapping[str, Any]) -> Adapter:
-    """Make it out of the option `guard`."""
-    access = given["access"]
-    return Adapter(Client(given["members"], access["ca"], access["user"], access["password"]), given["servers"])
+def made(options: Mapping[str, Any]) -> Adapter:
+    """Create the adapter from the `guard` option."""
+    access = options["access"]
+    return Adapter(Client(options["members"], access["ca"], access["user"], access["password"]), options["servers"])
 
 
 GUARDS = {"rabbitmq": made}

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Is a RabbitMQ cluster whole, and does a message come through at this member?"""
+"""Check the health of a RabbitMQ cluster, and test message delivery through a member."""
 
 from __future__ import annotations
 
@@ -17,24 +17,24 @@ from ansible_collections.holdfast.platform.plugins.module_utils._rabbitmq.model 
 
 #: The feature flag that migrates the metadata store from Mnesia to Khepri. It is "stable" from 4.2 on.
 KHEPRI = "khepri_db"
-#: Milliseconds after which the queue of a trial is gone.
+#: Milliseconds after which the probe queue expires.
 LIFE = 600000
 
 
 def judge(nodes: Mapping[str, str], views: Mapping[str, View | str]) -> list[str]:
-    """Say what is wrong with the members. nodes: what RabbitMQ calls those that are declared."""
-    found = [f"{member} gives no answer: {view}" for member, view in views.items() if not isinstance(view, View)]
-    seen = {member: view for member, view in views.items() if isinstance(view, View)}
-    for member, view in seen.items():
-        found += [f"{member} has lost touch with {', '.join(view.parted)}"] if view.parted else []
+    """Return the membership problems. nodes: the RabbitMQ node name of each declared member."""
+    issues = [f"{member} does not respond: {view}" for member, view in views.items() if not isinstance(view, View)]
+    reachable = {member: view for member, view in views.items() if isinstance(view, View)}
+    for member, view in reachable.items():
+        issues += [f"{member} is partitioned from {', '.join(view.parted)}"] if view.parted else []
         missing = sorted(name for name, node in nodes.items() if node not in view.nodes)
-        found += [f"{member} knows nothing of {', '.join(missing)}"] if missing else []
-    known = {node: runs for view in seen.values() for node, runs in view.nodes.items()}
-    found += [
-        f"{node} is a member, and nobody declared it; one that is gone for good is taken out by `holdfast remove`"
-        for node in sorted(set(known) - set(nodes.values()))
+        issues += [f"{member} is not clustered with {', '.join(missing)}"] if missing else []
+    cluster_nodes = {node: runs for view in reachable.values() for node, runs in view.nodes.items()}
+    issues += [
+        f"{node} is a cluster member but is not declared; if it is permanently gone, remove it with `holdfast remove`"
+        for node in sorted(set(cluster_nodes) - set(nodes.values()))
     ]
-    return found
+    return issues
 
 
 def running_versions(client: Client, members: Iterable[str]) -> list[str]:
@@ -43,59 +43,68 @@ def running_versions(client: Client, members: Iterable[str]) -> list[str]:
 
 
 def versions(client: Client, members: Iterable[str]) -> list[str]:
-    """Say which versions the members have when there are several. Raises Failed."""
-    found = running_versions(client, members)
-    return [f"the members have different versions: {', '.join(found)}"] if len(found) > 1 else []
+    """Return a problem if the members run different versions. Raises Failed."""
+    running = running_versions(client, members)
+    return [f"the members run different versions: {', '.join(running)}"] if len(running) > 1 else []
 
 
 def replication(queues: Iterable[Mapping[str, Any]], members: int) -> list[str]:
-    """Name the quorum queues and streams that have too few replicas, or offline ones."""
-    wrong = [(queue, reason) for queue in queues if (reason := replicas.degraded(queue, members))]
-    found = [f"{queue['type']} queue {queue['vhost']}/{queue['name']} {reason}" for queue, reason in wrong[:5]]
-    if len(wrong) > len(found):
-        found.append(f"{len(wrong) - len(found)} more queues are degraded")
-    if any(queue["type"] == "stream" for queue, _ in wrong):
-        found.append("a run of base and rabbitmq opens the stream replication ports and adds missing replicas")
-    return found
+    """Report the quorum queues and streams that have missing or offline replicas."""
+    degraded = [(queue, reason) for queue in queues if (reason := replicas.degraded(queue, members))]
+    issues = [f"{queue['type']} queue {queue['vhost']}/{queue['name']} {reason}" for queue, reason in degraded[:5]]
+    if len(degraded) > len(issues):
+        issues.append(f"{len(degraded) - len(issues)} more queues are degraded")
+    if any(queue["type"] == "stream" for queue, _ in degraded):
+        issues.append("deploy base and rabbitmq to open the stream replication ports and add the missing replicas")
+    return issues
 
 
-def off(found: Iterable[Mapping[str, Any]], *, khepri: bool = False) -> list[str]:
-    """Name the stable feature flags that are off, which the next version may require. Khepri only on request."""
+def off(flags: Iterable[Mapping[str, Any]], *, khepri: bool = False) -> list[str]:
+    """List the disabled stable feature flags, which the next version may require. Include Khepri only on request."""
     return sorted(
         flag["name"]
-        for flag in found
+        for flag in flags
         if flag["state"] != "enabled" and flag["stability"] == "stable" and (khepri or flag["name"] != KHEPRI)
     )
 
 
 def probe(client: Client, member: str) -> list[str]:
-    """Send a message to a queue of three replicas at this member, and take it out again; what went wrong."""
-    name, text = f"verify.{member}", f"{time.time():.6f}"
+    """Publish and consume a message on a three-replica queue through this member, and return the problems."""
+    name, payload = f"verify.{member}", f"{time.time():.6f}"
     queue = f"/queues{path(VHOST, name)}"
-    message = {"properties": {"delivery_mode": 2}, "routing_key": name, "payload": text, "payload_encoding": "string"}
+    message = {
+        "properties": {"delivery_mode": 2},
+        "routing_key": name,
+        "payload": payload,
+        "payload_encoding": "string",
+    }
     try:
         arguments = {"x-queue-type": "quorum", "x-expires": LIFE}
         client.ask(member, queue, method="PUT", body={"durable": True, "arguments": arguments})
         sent = client.ask(member, f"/exchanges{path(VHOST, 'amq.default')}/publish", method="POST", body=message)
         if not sent.get("routed"):
-            return [f"{member}: a message found no way to its queue"]
-        wish = {"count": 1000, "ackmode": "ack_requeue_false", "encoding": "auto"}
-        got = client.ask(member, f"{queue}/get", method="POST", body=wish)
+            return [f"{member}: the test message was not routed to its queue"]
+        request = {"count": 1000, "ackmode": "ack_requeue_false", "encoding": "auto"}
+        received = client.ask(member, f"{queue}/get", method="POST", body=request)
     except Failed as error:
-        return [f"a message does not get through at {member}: {error}"]
-    return [] if text in (one["payload"] for one in got) else [f"{member}: a message was taken, and is not there"]
+        return [f"cannot send a test message through {member}: {error}"]
+    return (
+        []
+        if payload in (item["payload"] for item in received)
+        else [f"{member}: the test message was accepted but is lost"]
+    )
 
 
 def problems(client: Client, living: Sequence[str], nodes: Mapping[str, str]) -> list[str]:
-    """Say what is the same for all: versions, and what the first of the living knows of alarms, replicas and flags."""
+    """Return cluster-wide problems: mixed versions, and the first reachable member's alarms, replicas and flags."""
     member = living[0]
-    found: list[str] = []
+    issues: list[str] = []
     try:
-        found += versions(client, living)
-        found += filter(None, [client.objection(member, "alarms")])
-        found += replication(replicas.survey(nodes[member]), len(nodes))
+        issues += versions(client, living)
+        issues += filter(None, [client.objection(member, "alarms")])
+        issues += replication(replicas.survey(nodes[member]), len(nodes))
         if flags := off(client.ask(member, "/feature-flags")):
-            found.append(f"feature flags are off: {', '.join(flags)}; `holdfast upgrade rabbitmq` turns them on")
+            issues.append(f"feature flags are disabled: {', '.join(flags)}; `holdfast upgrade rabbitmq` enables them")
     except Failed as error:
-        found.append(str(error))
-    return found
+        issues.append(str(error))
+    return issues

@@ -1,10 +1,10 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What would be lost with a queue, as the queue process itself reports it.
+"""Determine what deleting a queue would lose, by querying the queue process directly.
 
 The statistics of the management API are several seconds old. `rabbit_amqqueue:stat` omits unacknowledged messages, and
-returns 0 for a quorum queue or a stream whose leader does not answer.
+returns 0 for a quorum queue or a stream whose leader does not respond.
 """
 
 from __future__ import annotations
@@ -55,34 +55,34 @@ ONLY_ON = """
 
 @dataclass(frozen=True)
 class Usage:
-    """The messages of a queue, unacknowledged ones included, and its consumers."""
+    """The number of messages (including unacknowledged ones) and consumers of a queue."""
 
     messages: int
     consumers: int
 
 
 def usage(node: str, queues: Sequence[Queue]) -> dict[Queue, Usage | None]:
-    """Query the queues through a running node. None stands for a queue that did not answer."""
-    found: dict[Queue, Usage | None] = dict.fromkeys(queues)
+    """Query the queues through a running node. The value is None for a queue that did not respond."""
+    usages: dict[Queue, Usage | None] = dict.fromkeys(queues)
     for start in range(0, len(queues), BATCH):
         batch = queues[start : start + BATCH]
         try:
             counts = erlang.evaluate(node, USAGE, batch)
         except Failed:
             break
-        found.update({queue: Usage(*count) for queue, count in zip(batch, counts) if count})
-    return found
+        usages.update({queue: Usage(*count) for queue, count in zip(batch, counts) if count})
+    return usages
 
 
 def at_risk(usages: Iterable[Usage | None]) -> str:
-    """Return why these queues must not be deleted unconfirmed, as the predicate of a sentence; empty if they may."""
+    """Return why deleting these queues needs confirmation, as a verb phrase; empty if they are unused."""
     counts = list(usages)
-    known = [one for one in counts if one]
-    if messages := sum(one.messages for one in known):
+    reported = [count for count in counts if count]
+    if messages := sum(count.messages for count in reported):
         return f"holds {messages} messages"
-    if consumers := sum(one.consumers for one in known):
+    if consumers := sum(count.consumers for count in reported):
         return f"has {consumers} consumers"
-    return "did not report its message count" if len(known) < len(counts) else ""
+    return "did not report its message count" if len(reported) < len(counts) else ""
 
 
 def only_on(node: str, other: str) -> list[Queue]:

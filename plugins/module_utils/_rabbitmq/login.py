@@ -1,10 +1,10 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Logging in to RabbitMQ as a program does, with AMQP 0-9-1 over TLS, and nothing more.
+"""Test a RabbitMQ login as an application would, with a minimal AMQP 0-9-1 handshake over TLS.
 
-Connections are kept for those who send messages; the management interface lets only some users in. The server asks
-(Connection.Start), the client answers with its password, and the server goes on (Connection.Tune) or says no. Sources:
+The management API is not an option, because only some users can access it. The server sends Connection.Start, the
+client replies with its password, and the server either continues (Connection.Tune) or closes the connection. Sources:
 amqp-xml-doc0-9-1, section 4.2, and rabbitmq.com/docs/auth-notification.
 """
 
@@ -20,13 +20,13 @@ from ansible_collections.holdfast.platform.plugins.module_utils._host.run import
 
 _CONNECTION, _START_OK, _TUNE, _CLOSE = 10, 11, 30, 50
 _END = b"\xce"
-#: What the server has to know of a client for it to say why it refuses one.
+#: The client capability that makes the server report why authentication failed.
 _CAPABILITY = "authentication_failure_close"
 
 
 @dataclass(frozen=True)
 class Server:
-    """A member, which has to prove that it is `name`. ca: file of the authorities; timeout in seconds."""
+    """A member whose certificate must be valid for `name`. ca: path of the CA file. timeout: in seconds."""
 
     host: str
     port: int
@@ -45,7 +45,7 @@ def _long(raw: bytes) -> bytes:
 
 
 def answer(user: str, password: str) -> bytes:
-    """Return the frame that says who one is."""
+    """Build the Connection.StartOk frame with the credentials."""
     properties = _short("capabilities") + b"F" + _long(_short(_CAPABILITY) + b"t\x01")
     secret = f"\0{user}\0{password}".encode()
     payload = struct.pack(">HH", _CONNECTION, _START_OK) + _long(properties) + _short("PLAIN") + _long(secret)
@@ -54,38 +54,38 @@ def answer(user: str, password: str) -> bytes:
 
 
 def _exactly(stream: socket.socket, size: int) -> bytes:
-    found = b""
-    while len(found) < size:
-        part = stream.recv(size - len(found))
+    data = b""
+    while len(data) < size:
+        part = stream.recv(size - len(data))
         if not part:
             raise ConnectionResetError("the server closed the connection")
-        found += part
-    return found
+        data += part
+    return data
 
 
 def _method(stream: socket.socket) -> tuple[int, bytes]:
-    """Read the next frame: the number of its method, and what comes with it."""
+    """Read the next frame and return its method ID and arguments."""
     _, _, size = struct.unpack(">BHI", _exactly(stream, 7))
     payload = _exactly(stream, size + 1)
     return int(struct.unpack(">HH", payload[:4])[1]), payload[4:-1]
 
 
 def log_in(server: Server, user: str, password: str) -> None:
-    """Log in at one member. Raises Refused, or Failed when nobody can tell."""
-    where = f"{server.host}:{server.port}"
+    """Log in to one member. Raises Refused if the login is rejected, or Failed if the result is unknown."""
+    address = f"{server.host}:{server.port}"
     try:
-        settings = ssl.create_default_context(cafile=server.ca)
+        context = ssl.create_default_context(cafile=server.ca)
         with (
             socket.create_connection((server.host, server.port), server.timeout) as plain,
-            settings.wrap_socket(plain, server_hostname=server.name) as stream,
+            context.wrap_socket(plain, server_hostname=server.name) as stream,
         ):
             stream.sendall(b"AMQP\x00\x00\x09\x01")
             _method(stream)
             stream.sendall(answer(user, password))
-            method, said = _method(stream)
+            method, arguments = _method(stream)
     except (OSError, ValueError, struct.error) as error:
-        raise Failed(f"{where}: {error}") from error
+        raise Failed(f"{address}: {error}") from error
     if method == _CLOSE:
-        raise Refused(f"{where}: {said[3 : 3 + said[2]].decode(errors='replace')}")
+        raise Refused(f"{address}: {arguments[3 : 3 + arguments[2]].decode(errors='replace')}")
     if method != _TUNE:
-        raise Failed(f"{where}: method {method} is no answer to a login")
+        raise Failed(f"{address}: unexpected method {method} in response to the login")

@@ -1,10 +1,10 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""How a host becomes a member of a RabbitMQ cluster, and leaves it.
+"""Join a host to a RabbitMQ cluster, or remove it.
 
-A server without data founds a cluster of its own when it starts. So its unit starts it only when a run has allowed
-that, after it asked the live members, and the same run lets it join them: the mark FIRST_START stays until then.
+A server that starts without data bootstraps its own cluster. The systemd unit therefore starts it only after a run has
+queried the live members and created the FIRST_START marker. The same run joins the server and removes the marker.
 """
 
 from __future__ import annotations
@@ -24,19 +24,21 @@ from ansible_collections.holdfast.platform.plugins.module_utils._rabbitmq import
 from ansible_collections.holdfast.platform.plugins.module_utils._rabbitmq.client import Client, View, living
 from ansible_collections.holdfast.platform.plugins.module_utils._rabbitmq.client import views as ask
 
-#: A server without data may start, and has not been seen among the others since.
+#: Marker file: the server may start without data, and has not joined the cluster yet.
 FIRST_START = Path("/var/lib/holdfast/rabbitmq/first-start")
 
-MEMBER = "member"  # has data, and the others know it, or nobody else answers
-JOINABLE = "joinable"  # has no data of this cluster, and there is one to join
-UNFORMED = "unformed"  # has no data, and no member answers
-FOUNDING = "founding"  # does not run, and a run that let it begin was cut off
+MEMBER = "member"  # has data, and either the cluster lists it or no other member responds
+JOINABLE = "joinable"  # has no data of this cluster, and the cluster is reachable
+UNFORMED = "unformed"  # has no data, and no member responds
+FOUNDING = "founding"  # is not running, and its bootstrap was interrupted
 
 
 @dataclass(frozen=True)
 class Host:
-    """What a host has: its node's name, data of it, a mark that these are of an unfinished start, whether it runs; and
-    names of nodes that left data here."""
+    """The local state of a host.
+
+    unfinished: the data is from an incomplete first start. others: other node names that have data on this host.
+    """
 
     node: str
     has_data: bool
@@ -47,8 +49,10 @@ class Host:
 
 @dataclass(frozen=True)
 class Standing:
-    """Where a host stands, and what keeps it from joining: data of its own that lie `aside` from then on, or an entry
-    in the cluster that has to be `forgotten` first."""
+    """A host's membership state, and the steps needed before it can join.
+
+    aside: its data must be moved aside. forgotten: its stale entry must be removed from the cluster.
+    """
 
     where: str
     aside: bool = False
@@ -56,20 +60,22 @@ class Standing:
 
 
 def read(place: Path, node: str, *, runs: bool, mark: Path = FIRST_START) -> Host:
-    """See what a host has. place: where the server keeps a directory for each node."""
-    found = [entry for entry in place.glob("rabbit@*") if entry.is_dir() and not entry.name.endswith("-plugins-expand")]
-    full = [entry.name for entry in found if ".aside-" not in entry.name and any(entry.iterdir())]
-    others = tuple(sorted(name for name in full if name != node))
-    return Host(node, node in full, unfinished=mark.exists(), runs=runs, others=others)
+    """Read the local state of a host. place: the parent of the node data directories."""
+    directories = [
+        entry for entry in place.glob("rabbit@*") if entry.is_dir() and not entry.name.endswith("-plugins-expand")
+    ]
+    populated = [entry.name for entry in directories if ".aside-" not in entry.name and any(entry.iterdir())]
+    others = tuple(sorted(name for name in populated if name != node))
+    return Host(node, node in populated, unfinished=mark.exists(), runs=runs, others=others)
 
 
 def standing(host: Host, name: str, views: Mapping[str, View | str]) -> Standing:
-    """Decide where a host stands. views: what each member says, by name. Raises Failed where a person has to look."""
+    """Determine a host's membership state. views: by member name. Raises Failed if an operator must intervene."""
     if host.others and not host.has_data:
         old = host.others[0]
         raise Failed(
-            f"{name} has data of {old}, and is {host.node} now. RabbitMQ knows members by their names: take the old "
-            f"one out (holdfast remove {old.partition('@')[2]}), and move its directory away"
+            f"{name} has data of {old}, but its node name is now {host.node}. RabbitMQ identifies members by node "
+            f"name: remove the old node (holdfast remove {old.partition('@')[2]}) and move its data directory away"
         )
     clusters = {frozenset(view.nodes) for member, view in views.items() if isinstance(view, View) and member != name}
     if not clusters:
@@ -77,53 +83,53 @@ def standing(host: Host, name: str, views: Mapping[str, View | str]) -> Standing
             return Standing(FOUNDING)
         return Standing(MEMBER if host.has_data else UNFORMED)
     if len(clusters) > 1:
-        said = " and of ".join(", ".join(sorted(nodes)) for nodes in sorted(clusters, key=sorted))
-        raise Failed(f"the members are not one cluster, but of {said}; see docs/services/rabbitmq.md")
-    known = host.node in next(iter(clusters))
-    if host.has_data and known:
+        groups = " and of ".join(", ".join(sorted(nodes)) for nodes in sorted(clusters, key=sorted))
+        raise Failed(f"the members form separate clusters, consisting of {groups}; see docs/services/rabbitmq.md")
+    listed = host.node in next(iter(clusters))
+    if host.has_data and listed:
         return Standing(MEMBER)
     if host.has_data and host.runs and not host.unfinished:
         raise Failed(
-            f"{name} runs a cluster of its own, and the others have one without it. Its queues would be gone: bring "
-            f"their messages over, stop rabbitmq-server there, and run again"
+            f"{name} runs as a separate cluster from the other members. Joining would delete its queues: move "
+            f"their messages to the main cluster, stop rabbitmq-server on that host, and rerun"
         )
-    return Standing(JOINABLE, aside=host.has_data and not host.unfinished, forgotten=known)
+    return Standing(JOINABLE, aside=host.has_data and not host.unfinished, forgotten=listed)
 
 
 def beginners(client: Client, views: Mapping[str, View | str]) -> set[str]:
-    """Name the members that a run which was cut off has started, and not let join: each is alone, and holds nothing.
+    """Return the members that an interrupted run started but did not join: each is standalone and empty.
 
-    When that is true of all, the first of them by name is the one that the others join. Raises Failed.
+    If that applies to all members, the first by name is excluded, and the others join it. Raises Failed.
     """
     seen = {member: frozenset(view.nodes) for member, view in views.items() if isinstance(view, View)}
-    if len(set(seen.values())) < 2:  # noqa: PLR2004 - there is one cluster
+    if len(set(seen.values())) < 2:  # noqa: PLR2004 - a single cluster
         return set()
     empty = {member for member, nodes in seen.items() if len(nodes) == 1 and _holds_nothing(client, member)}
     return empty - {min(seen)} if len(empty) == len(seen) else empty
 
 
 def _holds_nothing(client: Client, member: str) -> bool:
-    hosts = client.ask(member, "/vhosts?columns=name")
-    return [host["name"] for host in hosts] == ["/"] and not client.ask(member, "/queues?columns=name")
+    vhosts = client.ask(member, "/vhosts?columns=name")
+    return [vhost["name"] for vhost in vhosts] == ["/"] and not client.ask(member, "/queues?columns=name")
 
 
 def require_version(name: str, installed: str, running: Sequence[str]) -> None:
     """Raise Failed if a new member's package has a version that no member runs."""
     if running and parse(installed.rpartition(":")[2]) not in map(parse, running):
         raise Failed(
-            f"{name} has rabbitmq-server {installed}, and the cluster runs {', '.join(running)}. Install that version "
-            "there, or set rabbitmq_install_version to let it join with another one"
+            f"{name} has rabbitmq-server {installed}, but the cluster runs {', '.join(running)}. Install that version "
+            "on the host, or set rabbitmq_install_version to let it join with a different one"
         )
 
 
 def allow(mark: Path = FIRST_START) -> None:
-    """Let the server start without data."""
+    """Allow the server to start without data."""
     mark.parent.mkdir(mode=0o755, parents=True, exist_ok=True)
     durable.write(mark, "A run of the site lets RabbitMQ start without data.\n")
 
 
 def set_aside(place: Path, node: str) -> Path:
-    """Keep what a server has under another name; return where. The server has to be stopped."""
+    """Rename the node's data directory and return the new path. The server must be stopped."""
     target = place / f"{node}.aside-{time.strftime('%Y%m%dT%H%M%S', time.gmtime())}"
     with as_owner(place):
         (place / node).rename(target)
@@ -138,54 +144,55 @@ def losses(node: str, through: str, *, runs: bool) -> list[Loss]:
     queues = held.only_on(through, node)
     usage = held.usage(through, queues) if runs else dict.fromkeys(queues)
     used = [f"{'/'.join(queue)} {reason}" for queue in queues if (reason := held.at_risk([usage[queue]]))]
-    what = f"removing {node} deletes {len(used)} queues that have no other replica: {', '.join(used[:10])}"
-    return [Loss(f"rabbitmq/{node}", what)] if used else []
+    description = f"removing {node} deletes {len(used)} queues that have no other replica: {', '.join(used[:10])}"
+    return [Loss(f"rabbitmq/{node}", description)] if used else []
 
 
 def forget(node: str, through: str) -> None:
-    """Take a node that does not run out of the cluster, with its replicas. through: a node that does the work.
+    """Remove a stopped node and its replicas from the cluster. through: the running node that performs the removal.
 
-    Raises Failed, but not when the cluster does not know the node any more.
+    Raises Failed, unless the node was already removed.
     """
-    done = run(["rabbitmqctl", "-n", through, "forget_cluster_node", node], check=False, timeout=300)
-    said = f"{done.out}{done.err}"
-    if done.status and "not_a_cluster_node" not in said and "not part of the cluster" not in said:
-        raise Failed(f"{node} could not be taken out of the cluster: {said.strip()[-1000:]}")
+    result = run(["rabbitmqctl", "-n", through, "forget_cluster_node", node], check=False, timeout=300)
+    output = f"{result.out}{result.err}"
+    if result.status and "not_a_cluster_node" not in output and "not part of the cluster" not in output:
+        raise Failed(f"cannot remove {node} from the cluster: {output.strip()[-1000:]}")
 
 
 def alone(name: str, node: str, views: Mapping[str, View | str]) -> str:
-    """Say why a member that has started is not one of the cluster yet; empty when it is, or is the only one there."""
+    """Return why a started member is not in the cluster yet; empty if it is, or if no other member responds."""
     own = views[name]
     if not isinstance(own, View):
-        return f"{name} gives no answer: {own}"
+        return f"{name} does not respond: {own}"
     for other in living(views):
         view = views[other]
         if other != name and isinstance(view, View) and not view.nodes.get(node, False):
-            return f"{other} does not see {node} run"
+            return f"{other} does not report {node} as running"
     return ""
 
 
 def join(client: Client, name: str, nodes: Mapping[str, str], seconds: float, mark: Path = FIRST_START) -> list[str]:
-    """Let a member that has started without data join the others, if there are any, and give it replicas.
+    """Join a member that started without data to the other members, if any, and add its replicas.
 
-    Returns warnings. Raises Failed. It has nothing yet that could be lost. seconds: until the others have to see it.
+    The member has no data to lose yet. seconds: how long to wait for the others to see it. Returns warnings. Raises
+    Failed.
     """
     node = nodes[name]
 
-    def lacks() -> str:
+    def pending() -> str:
         return alone(name, node, ask(client))
 
-    found = ask(client)
-    if alone(name, node, found):
-        through = next(nodes[member] for member in living(found) if member != name)
-        for words in (["stop_app"], ["join_cluster", through], ["start_app"]):
-            done = run(["rabbitmqctl", *words], timeout=300, check=False)
-            if done.status:  # it says why first, and then a page of advice
-                said = (done.err.strip() or done.out.strip())[:1000]
-                raise Failed(f"{name}: rabbitmqctl {' '.join(words)}: {said}; run again, and it joins anew")
-    if reason := until(lacks, seconds, 1):
-        raise Failed(f"{reason}, after {seconds:g} s; run again, and it joins anew")
-    wishes = {"vhost_pattern": ".*", "queue_pattern": ".*", "strategy": "even"}
-    client.ask(name, f"/queues/quorum/replicas/on/{node}/grow", method="POST", body=wishes, seconds=120)
+    views = ask(client)
+    if alone(name, node, views):
+        through = next(nodes[member] for member in living(views) if member != name)
+        for args in (["stop_app"], ["join_cluster", through], ["start_app"]):
+            result = run(["rabbitmqctl", *args], timeout=300, check=False)
+            if result.status:  # the output starts with the cause, followed by a page of advice
+                output = (result.err.strip() or result.out.strip())[:1000]
+                raise Failed(f"{name}: rabbitmqctl {' '.join(args)}: {output}; rerun to retry the join")
+    if reason := until(pending, seconds, 1):
+        raise Failed(f"{reason}, after {seconds:g} s; rerun to retry the join")
+    body = {"vhost_pattern": ".*", "queue_pattern": ".*", "strategy": "even"}
+    client.ask(name, f"/queues/quorum/replicas/on/{node}/grow", method="POST", body=body, seconds=120)
     mark.unlink(missing_ok=True)
     return replicas.add(node, replicas.missing_here(client, name, node, len(nodes)))

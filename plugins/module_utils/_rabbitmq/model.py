@@ -1,10 +1,10 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What a RabbitMQ cluster holds, as its definitions have it: from the inventory, and from a live cluster.
+"""A common model of RabbitMQ definitions, built from the inventory or from a live cluster.
 
-Both become the same: objects by key. A key is the name of a section of the definitions with what identifies an object
-there; the object is what makes it what it is, all values set. So the two can be compared, and sent.
+Both sources yield objects by key. A key is a definitions section plus the fields that identify an object in it. The
+object holds the remaining attributes, with defaults filled in, so that it can be compared and imported.
 """
 
 from __future__ import annotations
@@ -37,7 +37,7 @@ QUEUE_TYPES = ("quorum", "stream", "classic")
 #: RabbitMQ reserves names with this prefix, and an import skips them silently.
 BUILT_IN = "amq."
 
-#: By section of the definitions: the fields that identify an object, and the others with what they are by default.
+#: For each definitions section: the fields that identify an object, and the other fields with their defaults.
 SECTIONS: Mapping[str, tuple[tuple[str, ...], Mapping[str, Any]]] = {
     "vhosts": (("name",), {"description": "", "tags": [], "default_queue_type": "classic"}),
     "users": (("name",), {"tags": [], "limits": {}}),
@@ -52,37 +52,37 @@ SECTIONS: Mapping[str, tuple[tuple[str, ...], Mapping[str, Any]]] = {
     "queues": (("vhost", "name"), {"durable": True, "auto_delete": False, "arguments": {}}),
     "bindings": (("vhost", "source", "destination_type", "destination", "routing_key", "arguments"), {}),
 }
-#: What is as it was declared for ever.
+#: Sections whose objects cannot be changed after they are created.
 FIXED = ("exchanges", "queues")
 LIMITS, OPERATOR = "vhost-limits", "operator_policy"
 
 
 def identity(section: str, entry: Mapping[str, Any]) -> Key:
-    """Return the key of an entry of a section."""
-    found = (entry.get(name) or ({} if name == "arguments" else "") for name in SECTIONS[section][0])
-    return (section, *(value if isinstance(value, str) else json.dumps(value, sort_keys=True) for value in found))
+    """Return the key of an entry in a section."""
+    values = (entry.get(name) or ({} if name == "arguments" else "") for name in SECTIONS[section][0])
+    return (section, *(value if isinstance(value, str) else json.dumps(value, sort_keys=True) for value in values))
 
 
 def essence(section: str, entry: Mapping[str, Any]) -> dict[str, Any]:
-    """Return what makes an entry what it is, all of it set."""
+    """Return an entry's attributes, with defaults filled in."""
     if section == "vhosts":
         # Up to 4.1.0 these fields are also at the top level; later versions move them to `metadata` one by one.
         layers = (entry, entry.get("metadata") or {})
         entry = {name: value for layer in layers for name, value in layer.items() if value not in (None, "undefined")}
-    made = {}
+    attributes = {}
     for name, default in SECTIONS[section][1].items():
         value = entry.get(name)
         # Erlang exports an empty map as an empty list.
-        made[name] = default if value is None or (value == [] and name != "value") else value
-    if "tags" in made:
-        made["tags"] = _words(made["tags"])
+        attributes[name] = default if value is None or (value == [] and name != "value") else value
+    if "tags" in attributes:
+        attributes["tags"] = _words(attributes["tags"])
     if section == "queues":
-        made["arguments"] = {"x-queue-type": entry.get("type") or "classic", **made["arguments"]}
-    return made
+        attributes["arguments"] = {"x-queue-type": entry.get("type") or "classic", **attributes["arguments"]}
+    return attributes
 
 
 def live(definitions: Mapping[str, Any]) -> Objects:
-    """Return what a live cluster has."""
+    """Return the objects in a cluster's definitions."""
     return {
         identity(section, entry): essence(section, entry)
         for section in SECTIONS
@@ -91,7 +91,7 @@ def live(definitions: Mapping[str, Any]) -> Objects:
 
 
 def entry_of(key: Key, made: Mapping[str, Any]) -> dict[str, Any]:
-    """Return an object as the definitions have it."""
+    """Convert an object to a definitions entry."""
     section, *names = key
     fields: dict[str, Any] = dict(zip(SECTIONS[section][0], names))
     if section == "bindings":
@@ -102,42 +102,42 @@ def entry_of(key: Key, made: Mapping[str, Any]) -> dict[str, Any]:
 
 
 def vhost_of(key: Key) -> str | None:
-    """Return the virtual host that an object is, or is in."""
+    """Return the virtual host that the key names or belongs to."""
     return None if key[0] == "users" else key[1]
 
 
 def user_of(key: Key) -> str | None:
-    """Return the user that an object is, or belongs to."""
+    """Return the user that the key names or belongs to."""
     return key[1] if key[0] == "users" else key[2] if key[0].endswith("permissions") else None
 
 
 def needs(key: Key) -> list[Key]:
-    """List the objects without which this one cannot exist."""
+    """List the objects that this object depends on."""
     section, *names = key
     if section in ("users", "vhosts"):
         return []
-    found: list[Key] = [("vhosts", names[0])]
+    keys: list[Key] = [("vhosts", names[0])]
     if section.endswith("permissions"):
-        found.append(("users", names[1]))
+        keys.append(("users", names[1]))
     if section == "bindings":
         vhost, source, kind, destination = names[:4]
         ends = [("exchanges", vhost, source), (f"{kind}s", vhost, destination)]
-        found += [end for end in ends if end[0] == "queues" or not end[2].startswith(BUILT_IN)]
-    return found
+        keys += [end for end in ends if end[0] == "queues" or not end[2].startswith(BUILT_IN)]
+    return keys
 
 
 def transient(objects: Objects) -> set[Key]:
-    """Select the queues that clients create for one session, server-named or not durable, and their bindings."""
+    """Select the per-session queues (server-named or non-durable) and their bindings."""
     queues = {
         key
-        for key, made in objects.items()
-        if key[0] == "queues" and (key[2].startswith(BUILT_IN) or not made["durable"])
+        for key, attributes in objects.items()
+        if key[0] == "queues" and (key[2].startswith(BUILT_IN) or not attributes["durable"])
     }
     return queues | {key for key in objects if queues.intersection(needs(key))}
 
 
 def describe(key: Key) -> str:
-    """Name an object for people."""
+    """Return a human-readable name for an object."""
     section, *names = key
     if section == "bindings":
         vhost, source, _, destination, routing, _ = names
@@ -149,29 +149,29 @@ def describe(key: Key) -> str:
 
 
 class _Reader:
-    """Reads mappings as people write them, and names what is wrong with its place."""
+    """A reader for inventory mappings whose errors include the path of the invalid key."""
 
     def __init__(self, where: str, given: Any, known: Iterable[str]) -> None:
         self.where, self.given = where, given if given is not None else {}
         if not isinstance(self.given, Mapping):
-            raise Failed(f"{where}: has to be a mapping, and is {given!r}")
+            raise Failed(f"{where}: must be a mapping, not {given!r}")
         names = sorted(known)
         if unknown := sorted(set(map(str, self.given)) - set(names)):
-            raise Failed(f"{where}.{unknown[0]}: is not known; there are {', '.join(names)}")
+            raise Failed(f"{where}.{unknown[0]}: unknown key; valid keys are {', '.join(names)}")
 
-    def _take(self, name: str, default: Any, make: Callable[[Any], Any], what: str) -> Any:
+    def _take(self, name: str, default: Any, convert: Callable[[Any], Any], what: str) -> Any:
         value = self.given.get(name)
         if value is None:
             return default
         try:
-            return make(value)
+            return convert(value)
         except (TypeError, ValueError):
-            raise Failed(f"{self.where}.{name}: {value!r} is no {what}") from None
+            raise Failed(f"{self.where}.{name}: {value!r} is not a valid {what}") from None
 
     def text(self, name: str, default: str = "") -> str:
         if isinstance(self.given.get(name), (list, Mapping)):
-            raise Failed(f"{self.where}.{name}: must be one string; a pattern for several names is '^(one|two)$'")
-        return str(self._take(name, default, _text, "text; put the word into quotes"))
+            raise Failed(f"{self.where}.{name}: must be a single string; to match several names, use '^(one|two)$'")
+        return str(self._take(name, default, _text, "string; put the value in quotes"))
 
     def choice(self, name: str, default: str, choices: Iterable[str]) -> str:
         if (value := self.text(name, default)) not in choices:
@@ -180,16 +180,16 @@ class _Reader:
 
     def names(self, name: str) -> dict[str, Any]:
         """Return the queues or exchanges by name."""
-        found = self.mapping(name)
-        if reserved := [one for one in found if one.startswith(BUILT_IN)]:
+        items = self.mapping(name)
+        if reserved := [key for key in items if key.startswith(BUILT_IN)]:
             raise Failed(f"{self.where}.{name}.{reserved[0]}: RabbitMQ reserves names that start with {BUILT_IN}")
-        return found
+        return items
 
     def number(self, name: str, default: int = 0) -> int:
-        return int(self._take(name, default, lambda value: int(_text(value)), "whole number"))
+        return int(self._take(name, default, lambda value: int(_text(value)), "integer"))
 
     def truth(self, name: str, *, default: bool) -> bool:
-        return bool(self._take(name, default, boolean, "truth: yes or no"))
+        return bool(self._take(name, default, boolean, "boolean: use true or false"))
 
     def words(self, name: str) -> list[str]:
         return list(self._take(name, [], _words, "list"))
@@ -218,7 +218,7 @@ def _words(value: Any) -> list[str]:
 def _mapping(value: Any) -> dict[str, Any]:
     if not isinstance(value, Mapping):
         raise TypeError
-    return {str(name): one for name, one in value.items()}
+    return {str(name): item for name, item in value.items()}
 
 
 def _entries(value: Any) -> list[Any]:
@@ -233,97 +233,102 @@ VHOST = (
 )
 
 
-def vhosts(given: Mapping[str, Any]) -> Objects:
-    """Return what the variable rabbitmq_vhosts declares. Raises Failed with the place of what is wrong."""
-    found: Objects = {}
-    for vhost, entry in given.items():
+def vhosts(declared: Mapping[str, Any]) -> Objects:
+    """Return the objects that rabbitmq_vhosts declares. Raises Failed with the path of the invalid key."""
+    objects: Objects = {}
+    for vhost, entry in declared.items():
         name = str(vhost)
         where = f"rabbitmq_vhosts.{name}"
-        read = _Reader(where, entry, VHOST)
-        kind = read.choice("default_queue_type", "quorum", QUEUE_TYPES)
-        found["vhosts", name] = {
-            "description": read.text("description"),
-            "tags": read.words("tags"),
+        reader = _Reader(where, entry, VHOST)
+        kind = reader.choice("default_queue_type", "quorum", QUEUE_TYPES)
+        objects["vhosts", name] = {
+            "description": reader.text("description"),
+            "tags": reader.words("tags"),
             "default_queue_type": kind,
         }
-        if limits := read.limits("max-connections", "max-queues"):
-            found["parameters", name, LIMITS, "limits"] = {"value": limits}
-        for exchange, one in read.names("exchanges").items():
-            found["exchanges", name, exchange] = _exchange(f"{where}.exchanges.{exchange}", one)
-        for queue, one in read.names("queues").items():
-            found["queues", name, queue] = _queue(f"{where}.queues.{queue}", one, kind)
-        for number, one in enumerate(read.entries("bindings")):
-            found[_binding(f"{where}.bindings[{number}]", name, one)] = {}
-        for policy, one in read.mapping("policies").items():
-            found["policies", name, policy] = _policy(f"{where}.policies.{policy}", one)
-        for policy, one in read.mapping("operator_policies").items():
-            value = _policy(f"{where}.operator_policies.{policy}", one)
-            found["parameters", name, OPERATOR, policy] = {"value": value}
-        for component, values in read.mapping("parameters").items():
+        if limits := reader.limits("max-connections", "max-queues"):
+            objects["parameters", name, LIMITS, "limits"] = {"value": limits}
+        for exchange, spec in reader.names("exchanges").items():
+            objects["exchanges", name, exchange] = _exchange(f"{where}.exchanges.{exchange}", spec)
+        for queue, spec in reader.names("queues").items():
+            objects["queues", name, queue] = _queue(f"{where}.queues.{queue}", spec, kind)
+        for number, spec in enumerate(reader.entries("bindings")):
+            objects[_binding(f"{where}.bindings[{number}]", name, spec)] = {}
+        for policy, spec in reader.mapping("policies").items():
+            objects["policies", name, policy] = _policy(f"{where}.policies.{policy}", spec)
+        for policy, spec in reader.mapping("operator_policies").items():
+            value = _policy(f"{where}.operator_policies.{policy}", spec)
+            objects["parameters", name, OPERATOR, policy] = {"value": value}
+        for component, values in reader.mapping("parameters").items():
             if not isinstance(values or {}, Mapping):  # without the value, which may hold a password
                 raise Failed(f"{where}.parameters.{component}: must be a mapping of names to values")
-            found.update({("parameters", name, component, str(key)): {"value": values[key]} for key in values or {}})
-    return found
+            objects.update({("parameters", name, component, str(key)): {"value": values[key]} for key in values or {}})
+    return objects
 
 
-def _exchange(where: str, given: Any) -> dict[str, Any]:
-    read = _Reader(where, given, SECTIONS["exchanges"][1])
+def _exchange(where: str, spec: Any) -> dict[str, Any]:
+    reader = _Reader(where, spec, SECTIONS["exchanges"][1])
     return {
-        "type": read.text("type", "direct"),
-        "durable": read.truth("durable", default=True),
-        "auto_delete": read.truth("auto_delete", default=False),
-        "internal": read.truth("internal", default=False),
-        "arguments": read.mapping("arguments"),
+        "type": reader.text("type", "direct"),
+        "durable": reader.truth("durable", default=True),
+        "auto_delete": reader.truth("auto_delete", default=False),
+        "internal": reader.truth("internal", default=False),
+        "arguments": reader.mapping("arguments"),
     }
 
 
-def _queue(where: str, given: Any, kind: str) -> dict[str, Any]:
-    read = _Reader(where, given, ("type", *SECTIONS["queues"][1]))
-    durable, auto_delete = read.truth("durable", default=True), read.truth("auto_delete", default=False)
-    arguments = {"x-queue-type": read.choice("type", kind, QUEUE_TYPES), **read.mapping("arguments")}
+def _queue(where: str, spec: Any, kind: str) -> dict[str, Any]:
+    reader = _Reader(where, spec, ("type", *SECTIONS["queues"][1]))
+    durable, auto_delete = reader.truth("durable", default=True), reader.truth("auto_delete", default=False)
+    arguments = {"x-queue-type": reader.choice("type", kind, QUEUE_TYPES), **reader.mapping("arguments")}
     if arguments["x-queue-type"] != "classic" and (auto_delete or not durable):
         raise Failed(f"{where}: only a queue with `type: classic` can have `durable: false` or `auto_delete: true`")
     return {"durable": durable, "auto_delete": auto_delete, "arguments": arguments}
 
 
-def _binding(where: str, vhost: str, given: Any) -> Key:
-    read = _Reader(where, given, ("source", "queue", "exchange", "routing_key", "arguments"))
-    kind = "queue" if read.text("queue") else "exchange"
-    if not read.text("source") or not read.text(kind) or (read.text("queue") and read.text("exchange")):
-        raise Failed(f"{where}: needs a source, and a queue or an exchange that it leads to")
-    arguments = json.dumps(read.mapping("arguments"), sort_keys=True)
-    return ("bindings", vhost, read.text("source"), kind, read.text(kind), read.text("routing_key"), arguments)
+def _binding(where: str, vhost: str, spec: Any) -> Key:
+    reader = _Reader(where, spec, ("source", "queue", "exchange", "routing_key", "arguments"))
+    kind = "queue" if reader.text("queue") else "exchange"
+    if not reader.text("source") or not reader.text(kind) or (reader.text("queue") and reader.text("exchange")):
+        raise Failed(f"{where}: needs a source, and either a destination queue or a destination exchange")
+    arguments = json.dumps(reader.mapping("arguments"), sort_keys=True)
+    return ("bindings", vhost, reader.text("source"), kind, reader.text(kind), reader.text("routing_key"), arguments)
 
 
-def _policy(where: str, given: Any) -> dict[str, Any]:
-    read = _Reader(where, given, ("pattern", "apply_to", "definition", "priority"))
-    if not read.text("pattern") or not read.mapping("definition"):
+def _policy(where: str, spec: Any) -> dict[str, Any]:
+    reader = _Reader(where, spec, ("pattern", "apply_to", "definition", "priority"))
+    if not reader.text("pattern") or not reader.mapping("definition"):
         raise Failed(f"{where}: needs a pattern and a definition")
     return {
-        "pattern": read.text("pattern"),
-        "apply-to": read.text("apply_to", "queues"),
-        "definition": read.mapping("definition"),
-        "priority": read.number("priority"),
+        "pattern": reader.text("pattern"),
+        "apply-to": reader.text("apply_to", "queues"),
+        "definition": reader.mapping("definition"),
+        "priority": reader.number("priority"),
     }
 
 
-def users(given: Iterable[Mapping[str, Any]]) -> Objects:
-    """Return what a list of users declares, as the lookup `rabbitmq_users` makes it; passwords are not part of it."""
-    found: Objects = {}
-    for entry in given:
+def users(declared: Iterable[Mapping[str, Any]]) -> Objects:
+    """Return the objects for a list of users from the `rabbitmq_users` lookup, without their passwords."""
+    objects: Objects = {}
+    for entry in declared:
         name = str(entry["name"])
         where = f"rabbitmq_users.{name}"
-        read = _Reader(where, entry, ("name", "password", "tags", "limits", "permissions", "topic_permissions"))
-        found["users", name] = {"tags": read.words("tags"), "limits": read.limits("max-connections", "max-channels")}
-        for vhost, rights in read.mapping("permissions").items():
-            inner = _Reader(f"{where}.permissions.{vhost}", rights, SECTIONS["permissions"][1])
-            found["permissions", vhost, name] = {right: inner.text(right) for right in ("configure", "write", "read")}
-        for vhost, exchanges in read.mapping("topic_permissions").items():
-            for exchange, rights in _Reader(
+        reader = _Reader(where, entry, ("name", "password", "tags", "limits", "permissions", "topic_permissions"))
+        objects["users", name] = {
+            "tags": reader.words("tags"),
+            "limits": reader.limits("max-connections", "max-channels"),
+        }
+        for vhost, permissions in reader.mapping("permissions").items():
+            inner = _Reader(f"{where}.permissions.{vhost}", permissions, SECTIONS["permissions"][1])
+            objects["permissions", vhost, name] = {
+                permission: inner.text(permission) for permission in ("configure", "write", "read")
+            }
+        for vhost, exchanges in reader.mapping("topic_permissions").items():
+            for exchange, permissions in _Reader(
                 f"{where}.topic_permissions.{vhost}", exchanges, exchanges or {}
             ).given.items():
-                inner = _Reader(f"{where}.topic_permissions.{vhost}.{exchange}", rights, ("write", "read"))
-                found["topic_permissions", vhost, name, str(exchange)] = {
-                    right: inner.text(right) for right in ("write", "read")
+                inner = _Reader(f"{where}.topic_permissions.{vhost}.{exchange}", permissions, ("write", "read"))
+                objects["topic_permissions", vhost, name, str(exchange)] = {
+                    permission: inner.text(permission) for permission in ("write", "read")
                 }
-    return found
+    return objects

@@ -11,10 +11,10 @@ from typing import Any
 from ansible_collections.holdfast.platform.plugins.module_utils._rabbitmq import erlang
 from ansible_collections.holdfast.platform.plugins.module_utils._rabbitmq.client import ALL, Client
 
-#: Replicas that a queue needs to survive the loss of one.
+#: Number of replicas that a queue needs to survive the loss of one.
 WANTED = 3
 
-#: In the management API, `online` lists the members whose node runs, whether their replica does or not.
+#: In the management API, `online` lists the members whose node is running, even if their replica is not.
 SURVEY = """
     [begin
         {resource, VHost, queue, Name} = amqqueue:get_name(Queue),
@@ -42,8 +42,8 @@ def degraded(queue: Mapping[str, Any], size: int) -> str:
     """Return what is wrong with a queue's replicas in a cluster of `size` members; empty if nothing is."""
     if offline := sorted(set(queue["members"]) - set(queue.get("online") or ())):
         return f"is not replicated to {', '.join(offline)}"
-    wanted = min(WANTED, size)
-    return f"has {len(queue['members'])} of {wanted} replicas" if len(queue["members"]) < wanted else ""
+    target = min(WANTED, size)
+    return f"has {len(queue['members'])} of {target} replicas" if len(queue["members"]) < target else ""
 
 
 def short_streams(queues: Iterable[Mapping[str, Any]], node: str, size: int) -> list[tuple[str, str]]:
@@ -63,18 +63,18 @@ def missing_here(client: Client, member: str, node: str, size: int) -> list[tupl
 
 
 def add(node: str, streams: Sequence[tuple[str, str]]) -> list[str]:
-    """Give streams a replica on the node, and return a warning for each that refused. Raises Failed.
+    """Add a replica of each stream on the node, and return a warning for each failure. Raises Failed.
 
     RabbitMQ replaces lost replicas of quorum queues itself, but not those of streams.
     """
     results = erlang.evaluate(node, ADD, streams, seconds=600) if streams else []
     return [
-        f"stream {vhost}/{name} did not get a replica on {node}: {result}; the next run tries again"
+        f"cannot add a replica of stream {vhost}/{name} on {node}: {result}; the next run retries"
         for (vhost, name), result in zip(streams, results)
         if result != "ok"
     ]
 
 
 def rebalance(node: str) -> None:
-    """Spread the leaders evenly over the running members. Raises Failed."""
+    """Distribute the queue leaders evenly across the running members. Raises Failed."""
     erlang.evaluate(node, REBALANCE, seconds=600)

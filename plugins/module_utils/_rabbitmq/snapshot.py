@@ -1,10 +1,10 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Writes a copy of what a RabbitMQ cluster is made of into a directory: the program that `restic` starts on a member.
+"""Write a backup of the RabbitMQ definitions to a directory. `restic` runs this script on each member.
 
-The role lays this file down on the members, so that it needs nothing but the standard library. One member makes the
-copy: the first by name of those that run. It holds everything but messages.
+The role installs this file on the members, so it can use only the standard library. Only the first running member by
+name takes the backup, which contains everything except messages.
 """
 
 from __future__ import annotations
@@ -17,14 +17,14 @@ import urllib.request
 from pathlib import Path
 from typing import Any
 
-NOT_MY_TURN = 75  # what `restic` takes for "another member makes the copy"
+NOT_MY_TURN = 75  # `restic` interprets this exit status as "another member takes the backup"
 DEFINITIONS = "definitions.json"
-#: `url`, `user`, `password`, `ca` and `node` of this host's server, laid down by the role too.
+#: `url`, `user`, `password`, `ca` and `node` of the local server. The role also writes this file.
 ACCESS = Path("/etc/holdfast/rabbitmq/access.json")
 
 
 def ask(access: dict[str, str], path: str) -> bytes:
-    """What the server answers. Ends with what it complained of when it fails."""
+    """Return the response body of a management API request. Exit with the error if the request fails."""
     passwords = urllib.request.HTTPPasswordMgrWithPriorAuth()
     passwords.add_password(None, access["url"], access["user"], access["password"], is_authenticated=True)
     opener = urllib.request.build_opener(
@@ -33,33 +33,33 @@ def ask(access: dict[str, str], path: str) -> bytes:
         urllib.request.HTTPSHandler(context=ssl.create_default_context(cafile=access["ca"])),
     )
     try:
-        with opener.open(f"{access['url']}/api{path}", timeout=300) as answer:
-            found: bytes = answer.read()
+        with opener.open(f"{access['url']}/api{path}", timeout=300) as response:
+            body: bytes = response.read()
     except OSError as error:
         raise SystemExit(f"{access['url']}{path}: {error}") from error
-    return found
+    return body
 
 
 def turn(nodes: list[dict[str, Any]], node: str) -> bool:
-    """Whether this node makes the copy."""
-    return node == min((one["name"] for one in nodes if one.get("running")), default=node)
+    """Return whether this node takes the backup."""
+    return node == min((entry["name"] for entry in nodes if entry.get("running")), default=node)
 
 
 def figures(definitions: dict[str, Any]) -> dict[str, Any]:
-    """What the copy is, for its manifest."""
+    """Return the backup statistics for the manifest."""
     counted = ("vhosts", "users", "queues", "exchanges", "policies")
     return {"version": definitions["rabbitmq_version"], **{name: len(definitions[name]) for name in counted}}
 
 
 def main() -> int:
-    """Write the copy, and say what it is."""
+    """Write the backup and print its statistics."""
     os.umask(0o077)
     access = json.loads(ACCESS.read_text(encoding="utf-8"))
     if not turn(json.loads(ask(access, "/nodes?columns=name,running")), access["node"]):
         return NOT_MY_TURN
-    said = ask(access, "/definitions")
-    Path(sys.argv[1], DEFINITIONS).write_bytes(said)
-    print(json.dumps(figures(json.loads(said))))
+    definitions = ask(access, "/definitions")
+    Path(sys.argv[1], DEFINITIONS).write_bytes(definitions)
+    print(json.dumps(figures(json.loads(definitions))))
     return 0
 
 

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The status of this host's RabbitMQ node. Each queue has a leader of its own, and the cluster has none."""
+"""The status of this host's RabbitMQ node. Each queue has its own leader; the cluster has none."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ from ansible_collections.holdfast.platform.plugins.module_utils._status.report i
 
 
 def report(guard: Mapping[str, Any], _service: str) -> Report:
-    """Run a local health check; a list of nodes would wait for those that are down. Raises Failed."""
+    """Run a local health check, because listing the nodes would wait for those that are down. Raises Failed."""
     access = guard["access"]
     client = Client(guard["members"], access["ca"], access["user"], access["password"])
     alarm = client.objection(guard["name"], "local-alarms")

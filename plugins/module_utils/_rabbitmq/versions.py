@@ -18,12 +18,12 @@ KHEPRI_ONLY: Series = (4, 3)
 
 
 def series(version: str) -> Series:
-    """Return major and minor number of a package version. Raises Failed."""
+    """Return the major and minor numbers of a package version. Raises Failed."""
     return parse(version.rpartition(":")[2])[:2]
 
 
 def refusal(before: str, after: str) -> str:
-    """Return why a member must not go from one package version to another; empty if it may."""
+    """Return why a change from one package version to another is unsupported; empty if it is supported."""
     old, new = series(before), series(after)
     if new < old:
         return f"RabbitMQ does not support a downgrade from {before} to {after}"
@@ -37,7 +37,7 @@ def refusal(before: str, after: str) -> str:
 
 
 def needs_khepri(version: str) -> str:
-    """Return why a cluster on Mnesia must not upgrade to a package version; empty if it may."""
+    """Return why a cluster on Mnesia cannot upgrade to a package version; empty if it can."""
     if series(version) < KHEPRI_ONLY:
         return ""
     return (

@@ -7,19 +7,19 @@ groups:
         for: 1m
         labels: {severity: critical, service: rabbitmq}
         annotations:
-          summary: RabbitMQ on {{ $labels.host }} runs short of memory or disk, and programs can't send at any member
+          summary: RabbitMQ on {{ $labels.host }} is low on memory or disk space, and publishers are blocked on all members
           runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#publishersblocked
 
-      # A member that sees fewer than half of the others stops by itself.
+      # A member that reaches fewer than half of its peers pauses itself.
       - alert: RabbitmqMajorityLost
         expr: sum(up{job="rabbitmq/server"}) <= count(up{job="rabbitmq/server"}) / 2
         for: 1m
         labels: {severity: critical, service: rabbitmq}
         annotations:
-          summary: "Too few members of RabbitMQ are left: programs can neither send nor take messages"
+          summary: "RabbitMQ has lost the majority of its members: applications can neither publish nor consume messages"
           runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#rabbitmqmajoritylost
 
-      # Whichever member leads the queue.
+      # Aggregated over the members, because the queue leader can move.
       - record: queue:rabbitmq_messages_ready:max
         expr: max by (vhost, queue) (rabbitmq_detailed_queue_messages_ready)
 
@@ -29,21 +29,21 @@ groups:
           and queue:rabbitmq_messages_ready:max offset 30m
         labels: {severity: warning, service: rabbitmq}
         annotations:
-          summary: "More than 10,000 messages have waited in {{ $labels.queue }} of {{ $labels.vhost }} for half an hour, and there are more and more"
+          summary: "The queue {{ $labels.queue }} in {{ $labels.vhost }} has had more than 10,000 ready messages for 30 minutes and is still growing"
           runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#queuesgrow
 
-      # Nobody takes them, or slower than they come.
+      # There are no consumers, or they are slower than the publishers.
       - alert: MessagesOld
         expr: resets(queue:rabbitmq_messages_ready:max[1h]) == 0 and queue:rabbitmq_messages_ready:max offset 1h > 0
         labels: {severity: warning, service: rabbitmq}
         annotations:
-          summary: "{{ $labels.queue }} of {{ $labels.vhost }} holds messages, and has not got shorter for an hour"
+          summary: "The queue {{ $labels.queue }} in {{ $labels.vhost }} has messages and has not shrunk for an hour"
           runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#messagesold
 
   - name: holdfast/rabbitmq/slow
     interval: 1m
     rules:
-      # Each running replica of a quorum queue reports its Raft term. RabbitMQ 4.2 has the second name.
+      # Each running replica of a quorum queue reports its Raft term. RabbitMQ 4.2 uses the second metric name.
       - record: queue:rabbitmq_replicas:count
         expr: count by (vhost, queue) (rabbitmq_detailed_raft_term_total{queue!=""} or rabbitmq_detailed_raft_term{queue!=""})
 
@@ -55,7 +55,7 @@ groups:
           summary: "The quorum queue {{ $labels.queue }} in {{ $labels.vhost }} has lost the majority of its replicas"
           runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#queuequorumlost
 
-      # Only a queue's leader reports its length. The leader is remembered while it is down, so a deleted queue is forgotten.
+      # Only a queue's leader reports its length. The last leader is retained only while its host is down, so deleted queues drop out.
       - record: queue:rabbitmq_leader:last
         expr: >-
           group by (vhost, queue, host) (rabbitmq_detailed_queue_messages_ready{queue!~"amq[.]gen-.*"})

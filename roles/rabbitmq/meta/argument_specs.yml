@@ -1,20 +1,20 @@
 ---
 argument_specs:
   main:
-    short_description: Form a RabbitMQ cluster or keep it as declared
+    short_description: Deploy and configure a RabbitMQ cluster
     description: The variables of defaults/main.yml, with their types.
     options:
       rabbitmq_group:
-        description: Inventory group that holds the members of this cluster.
+        description: Inventory group that contains the members of this cluster.
         type: str
         default: rabbitmq
       rabbitmq_members:
-        description: 'Hosts that are members: name, address, zone and fqdn each. RabbitMQ knows them by fqdn, which can''t
-          change. By default those of rabbitmq_group.'
+        description: Member hosts, each with name, address, zone and fqdn. RabbitMQ identifies them by fqdn, which cannot change.
+          Defaults to the hosts in rabbitmq_group.
         type: list
         elements: dict
       rabbitmq_client_port:
-        description: Port of clients, with TLS.
+        description: TLS port for client connections.
         type: int
         default: 5671
       rabbitmq_management_port:
@@ -22,11 +22,11 @@ argument_specs:
         type: int
         default: 15671
       rabbitmq_metrics_port:
-        description: Port of the metrics for Prometheus.
+        description: Port of the Prometheus metrics endpoint.
         type: int
         default: 15691
       rabbitmq_cluster_port:
-        description: Port by which members talk to each other.
+        description: Port for inter-node communication.
         type: int
         default: 25672
       rabbitmq_vhosts:
@@ -34,52 +34,52 @@ argument_specs:
         type: dict
         default: {}
       rabbitmq_users:
-        description: What applications log in with, by name, as P(holdfast.platform.rabbitmq_users#lookup) takes them.
+        description: Application users by name, in the format of P(holdfast.platform.rabbitmq_users#lookup).
         type: dict
         no_log: false
         default: {}
       rabbitmq_definitions_files:
-        description: Definitions exports (paths or patterns, relative to the inventory) whose objects are declared too. rabbitmq_vhosts
+        description: Definitions exports (paths or patterns, relative to the inventory) whose objects are also declared. rabbitmq_vhosts
           and rabbitmq_users take precedence.
         type: list
         elements: str
         default: []
       rabbitmq_client_certificates:
-        description: Whether the server verifies client certificates, and lets a client log in as the user that its certificate's
-          common name names.
+        description: Whether the server verifies client certificates and lets a client log in with its certificate's common
+          name as the user name.
         type: bool
         default: false
       rabbitmq_client_ca_files:
-        description: PEM files (relative to the inventory) of the CAs that sign client certificates. Empty trusts the site's
-          CA.
+        description: PEM files (relative to the inventory) of the CAs that sign client certificates. An empty list trusts the
+          site's CA.
         type: list
         elements: str
         default: []
       rabbitmq_memory:
-        description: Part of the host's memory at which publishers have to wait until consumers have caught up.
+        description: Memory high watermark, as a fraction of the host's memory. Above it, publishers are blocked until consumers catch up.
         type: float
         default: 0.4
       rabbitmq_disk_free:
-        description: Free space of the data's disk below which publishers have to wait, as a size such as 2GB.
+        description: Free space on the data disk below which publishers are blocked, as a size such as 2GB.
         type: raw
         default: 2GB
       rabbitmq_settings:
-        description: Other settings of rabbitmq.conf, by name; a change restarts the members one at a time. What the cluster
-          stands on is refused.
+        description: Additional rabbitmq.conf settings by name. A change causes a rolling restart. Settings that the cluster
+          depends on are rejected.
         type: dict
         default: {}
       rabbitmq_plugins:
-        description: Plugins besides those for management and metrics.
+        description: Plugins to enable in addition to the management and metrics plugins.
         type: list
         elements: str
         default: []
       rabbitmq_rebalance:
-        description: Whether queue leaders are spread over the members again after a rolling restart, an upgrade or a join.
+        description: Whether to rebalance the queue leaders across the members after a rolling restart, an upgrade or a join.
         type: bool
         default: true
       rabbitmq_install_version:
-        description: Version for a host that has no RabbitMQ yet, such as 4.1.8. Empty is the version of the other members,
-          or the newest for a new cluster.
+        description: Version to install on a host without RabbitMQ, such as 4.1.8. An empty string selects the version of the
+          other members, or the latest for a new cluster.
         type: str
         default: ''
       rabbitmq_khepri:
@@ -88,7 +88,7 @@ argument_specs:
         type: bool
         default: false
       rabbitmq_admin_user:
-        description: The administrator, of whom there are two in turn.
+        description: Name of the administrator. The name alternates with each rotation.
         type: str
         default: lookup('holdfast.platform.user', 'rabbitmq/admin', 'holdfast')
       rabbitmq_admin_password:
@@ -97,17 +97,17 @@ argument_specs:
         no_log: true
         default: lookup('holdfast.platform.secret', 'rabbitmq/admin')
       rabbitmq_cookie:
-        description: What members know each other by. To change it, all members have to stop.
+        description: Erlang cookie with which the members authenticate each other.
         type: str
         no_log: true
         default: lookup('holdfast.platform.secret', 'rabbitmq/cookie')
       rabbitmq_etcd_endpoints:
-        description: Base URLs of the etcd members, where the lock lies that lets one member at a time stop. By default those
-          of the group etcd, if the site has one.
+        description: Base URLs of the etcd members, which hold the lock that lets only one member stop at a time. Defaults to
+          the hosts in the etcd group, if there is one.
         type: list
         elements: str
       rabbitmq_etcd_user:
-        description: User in etcd with which a run takes the lock of this cluster.
+        description: etcd user with which a run acquires this cluster's lock.
         type: str
         default: lookup('holdfast.platform.user', 'rabbitmq/etcd', 'rabbitmq')
       rabbitmq_etcd_password:
@@ -116,16 +116,16 @@ argument_specs:
         no_log: true
         default: lookup('holdfast.platform.secret', 'rabbitmq/etcd')
       rabbitmq_etcd_prefix:
-        description: Prefix of the keys of rabbitmq_etcd_user in etcd.
+        description: Key prefix of rabbitmq_etcd_user in etcd.
         type: str
         default: /holdfast/rabbitmq/
       rabbitmq_backup_repositories:
-        description: 'Where copies go: name, address, port, user, known_hosts and every (seconds between two copies) of each
-          store. An empty list makes no backups. By default the site''s backup stores.'
+        description: Backup repositories, each with name, address, port, user, known_hosts and every (the backup interval in
+          seconds). An empty list disables backups. Defaults to the site's backup stores.
         type: list
         elements: dict
       rabbitmq_backup_passphrase:
-        description: Passphrase that encrypts the copies.
+        description: Passphrase that encrypts the backups.
         type: str
         no_log: true
         default: lookup('holdfast.platform.secret', 'rabbitmq/backup')
@@ -135,11 +135,11 @@ argument_specs:
         no_log: true
         default: lookup('holdfast.platform.secret', 'rabbitmq/backup_ssh')
       rabbitmq_backup_calendar:
-        description: When a copy is made, as systemd.time(7) writes it.
+        description: Backup schedule, as a systemd.time(7) calendar expression.
         type: str
         default: hourly
       rabbitmq_backup_keep:
-        description: How many copies are kept of each period.
+        description: Number of backups to keep for each period.
         type: dict
         default:
           hourly: 24
@@ -147,19 +147,19 @@ argument_specs:
           weekly: 4
           monthly: 12
       rabbitmq_restore_time:
-        description: 'Copy that the verb restore takes: its id, or a time (the newest copy before it); empty is the newest.'
+        description: 'Backup to restore: a backup ID, or a time (the latest backup before it). An empty string selects the latest backup.'
         type: str
         default: ''
       rabbitmq_remove_member:
-        description: Member that the verb remove takes out of the cluster, dead or alive; holdfast remove HOST sets it.
+        description: Member that the remove operation removes from the cluster, whether it is up or down; holdfast remove HOST sets it.
         type: str
         default: remove_host | default('')
       rabbitmq_remove_data:
-        description: Whether the removed member's data are deleted, too. They are kept otherwise.
+        description: Whether to also delete the removed member's data. By default, the data is kept.
         type: bool
         default: false
       rabbitmq_rotation_phase:
-        description: Phase that the verb rotate carries out.
+        description: Phase that the rotate operation performs.
         type: str
         choices:
           - added
@@ -169,39 +169,40 @@ argument_specs:
           - retired
         default: added
       rabbitmq_rotation_take_over:
-        description: Whether the controller that is at work on a rotation is known to be dead.
+        description: Whether to break the lock of a rotation whose controller is known to be dead.
         type: bool
         default: false
       rabbitmq_rotation_due:
-        description: Whether certificates that are old get their successors.
+        description: Whether to renew certificates that are due for renewal.
         type: bool
         default: false
       rabbitmq_rotation_drain:
-        description: Time within which applications have to switch to the new user, in seconds or as a duration such as 10m.
+        description: Time allowed for applications to switch to the new user, in seconds or as a duration such as 10m. On timeout,
+          the rotation stops; rerun it to resume.
         type: raw
         default: 600
   verify:
     short_description: Check a RabbitMQ cluster
-    description: Sends a message through a queue of its own at each member. Takes the variables of the entry point main.
+    description: Sends a test message through a dedicated queue on each member. Takes the variables of the main entry point.
     options: {}
   rotate:
-    short_description: The cluster's part in the rotation of its secrets
-    description: Takes the variables of the entry point main. Can be run any number of times.
+    short_description: Perform a rotation phase on a RabbitMQ cluster
+    description: Takes the variables of the main entry point. Safe to rerun.
     options: {}
   backup:
-    short_description: Copy what a RabbitMQ cluster is made of now
-    description: Takes the variables of the entry point main. What the timer on the members does every hour. Messages are
-      none of it.
+    short_description: Back up the definitions of a RabbitMQ cluster now
+    description: Takes the variables of the main entry point. Takes the same backup as the hourly timer on the members. Messages
+      are not backed up.
     options: {}
   restore:
-    short_description: Bring back what a RabbitMQ cluster is made of
-    description: Takes the variables of the entry point main. Onto members that run, or onto empty ones.
+    short_description: Restore the definitions of a RabbitMQ cluster
+    description: Takes the variables of the main entry point. Restores to running members or to empty hosts.
     options: {}
   upgrade:
-    short_description: Bring the packages of a RabbitMQ cluster to their newest versions
-    description: Takes the variables of the entry point main. A copy first, then one member at a time.
+    short_description: Upgrade the packages of a RabbitMQ cluster to their latest versions
+    description: Takes the variables of the main entry point. Takes a backup, then upgrades one member at a time.
     options: {}
   remove:
-    short_description: Take a member out of a RabbitMQ cluster
-    description: Takes the variables of the entry point main. The member may be dead, or gone from the inventory.
+    short_description: Remove a member from a RabbitMQ cluster
+    description: Takes the variables of the main entry point. The member may be down, or no longer in the inventory.
     options: {}

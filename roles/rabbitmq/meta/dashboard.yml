@@ -1,28 +1,28 @@
 ---
 title: RabbitMQ
 panels:
-  - title: Messages that wait
-    shows: By the member that leads their queues. They grow while nobody takes them, or too slowly.
+  - title: Ready messages
+    shows: By the member that hosts the queue leader. The number grows when consumers are absent or too slow.
     unit: count
     query: sum by (host) (rabbitmq_queue_messages_ready{zone=~"$zone"})
     site: true
-  - title: Messages taken, not yet done
-    shows: Programs have them, and have not said that they are done. Many for long are programs that hang.
+  - title: Unacknowledged messages
+    shows: Delivered to consumers but not yet acknowledged. A persistently high number indicates stuck consumers.
     unit: count
     query: sum by (host) (rabbitmq_queue_messages_unacked{zone=~"$zone"})
-  - title: Messages that came
-    shows: By the member that took them.
+  - title: Incoming message rate
+    shows: By the member that received the messages.
     unit: rate
     query: sum by (host) (rate(rabbitmq_global_messages_received_total{zone=~"$zone"}[5m]))
-  - title: Memory
-    shows: Share of what it may take. At 100 % no program can send, at any member.
+  - title: Memory usage
+    shows: Percentage of the memory high watermark. At 100%, publishers are blocked on all members.
     unit: share
     query: max by (host) (rabbitmq_process_resident_memory_bytes{zone=~"$zone"} / rabbitmq_resident_memory_limit_bytes)
-  - title: Free disk
-    shows: Under its limit no program can send, at any member.
+  - title: Free disk space
+    shows: Below the free disk space limit, publishers are blocked on all members.
     unit: bytes
     query: min by (host) (rabbitmq_disk_space_available_bytes{zone=~"$zone"})
   - title: Connections
-    shows: All on one member is a proxy, or a list of addresses, that knows no other.
+    shows: If all connections are on one member, a proxy or a client's address list includes only that member.
     unit: count
     query: max by (host) (rabbitmq_connections{zone=~"$zone"})

@@ -1,5 +1,5 @@
 ---
-# What the rest of the house knows of RabbitMQ.
+# The service descriptor of RabbitMQ, which the rest of the collection reads.
 tier: data
 kind: quorum
 after: [etcd]
@@ -9,8 +9,8 @@ ports:
   metrics: {number: 15691}
   names: {number: 4369, fixed: true, closed: true}
   cluster: {number: 25672, closed: true}
-  tools: {number: 35672, fixed: true, closed: true}     # where rabbitmqctl waits for what other members tell it
-  streams: {number: 6000, last: 6500, fixed: true, closed: true}     # each replica of a stream listens on a free one until its leader connects
+  tools: {number: 35672, fixed: true, closed: true}     # rabbitmqctl listens here for replies from other members
+  streams: {number: 6000, last: 6500, fixed: true, closed: true}     # each stream replica listens on a free port until its leader connects
 flows:
   - {from: rabbitmq, to: management}
   - {from: rabbitmq, to: names}
@@ -22,14 +22,14 @@ flows:
   - {from: admin, to: management}
 secrets:
   admin: {length: 32, rotation: alternate}
-  cookie: {length: 48, rotation: replace}     # a member knows one
+  cookie: {length: 48, rotation: replace}     # a member accepts only one cookie
   etcd: {length: 32, rotation: alternate}
 certificates:
   rabbitmq: {owner: rabbitmq, group: rabbitmq, usage: [server, client], names: [rabbitmq], ports: [client, management]}
 login: {port: client}
 metrics:
   server: {port: metrics}
-  queues: {port: metrics, path: "/metrics/detailed?family=queue_coarse_metrics&family=ra_metrics"}      # each by its name
+  queues: {port: metrics, path: "/metrics/detailed?family=queue_coarse_metrics&family=ra_metrics"}      # per-queue metrics
 probe: {port: management, path: /}
 inputs:
   rabbitmq_users: {secret: str, certificate: bool, own: bool, tags: words, limits: dict, permissions: dict, topic_permissions: dict}

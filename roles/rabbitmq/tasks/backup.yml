@@ -1,6 +1,6 @@
 ---
-# One member makes the copy; the others leave it to it.
-- name: Copy the cluster
+# One member takes the backup, and the others skip it.
+- name: Back up the RabbitMQ definitions
   ansible.builtin.import_role:
     name: holdfast.platform._common
     tasks_from: copied.yml

@@ -19,31 +19,31 @@
   ansible.builtin.include_tasks: main/install.yml
   when: __rabbitmq_host.missing | length > 0
 
-# The server reads its files anew when it is told to forget what it has read.
+# A reload clears the server's certificate cache, so it rereads the files.
 - name: Issue the certificates
   holdfast.platform.certificate:
     service: rabbitmq
     effects: {rabbitmq-server.service: reload}
 
-- name: Configure
+- name: Configure RabbitMQ
   ansible.builtin.import_tasks: main/configure.yml
 
-- name: Run the cluster
+- name: Deploy the cluster
   module_defaults:
     holdfast.platform.rabbitmq_member: "{{ __rabbitmq_access }}"
     holdfast.platform.rabbitmq_state: "{{ __rabbitmq_declared }}"
   block:
-    - name: Ask the live cluster about this member
+    - name: Check this host's cluster membership
       holdfast.platform.rabbitmq_member:
         limits: "{{ __rabbitmq_limits }}"
         version: "{{ '' if rabbitmq_install_version else __rabbitmq_host.version }}"
       register: __rabbitmq_member
 
-    - name: Form the cluster
+    - name: Bootstrap the cluster
       ansible.builtin.include_tasks: main/form.yml
       when: __rabbitmq_member.standing in ['unformed', 'founding'] and (__rabbitmq_member.asked or __rabbitmq_elsewhere | length == 0)
 
-    # Before any restart: the guard refuses while a member is missing.
+    # This precedes any restart, because the guard refuses while a member is missing.
     - name: Add the new members
       ansible.builtin.include_tasks: main/join.yml
       when: __rabbitmq_joining | length > 0
@@ -55,12 +55,12 @@
       when: __rabbitmq_restarting
       run_once: true
 
-    - name: Run the member
+    - name: Start or restart the member
       holdfast.platform.member:
         service: rabbitmq
-        # A backup of a cluster that is not restored yet would become the latest one.
+        # A backup taken before the restore completes would become the latest backup.
         units: "{{ [__rabbitmq_unit] if __rabbitmq_restoring | default(false) else __rabbitmq_units }}"
-        # A member that begins has started with the files as they are.
+        # A new member has already started with the current files.
         effects: >-
           {{ __rabbitmq_bundle.effects | combine({__rabbitmq_unit: 'none'} if __rabbitmq_member.begins else {},
           {__rabbitmq_backup_timer: 'none'} if __rabbitmq_restoring | default(false) else {}) }}
@@ -75,7 +75,7 @@
         give_up: "{{ site_give_up | default([]) }}"
       run_once: true
 
-    # A member hands over its leaders when it stops, and does not get them back.
+    # A member transfers its queue leaders when it stops, and does not get them back.
     - name: Rebalance the queue leaders
       holdfast.platform.rabbitmq_member:
         state: rebalanced
@@ -84,8 +84,8 @@
         - __rabbitmq_restarting or 0 < __rabbitmq_joining | length < __rabbitmq_names | length
       run_once: true
 
-    # The timer waits for the next full hour.
-    - name: Make the first copy
+    # The timer does not fire until the next full hour.
+    - name: Take the initial backup
       holdfast.platform.restic:
         settings: "{{ __rabbitmq_backup }}/settings.json"
         state: begun

@@ -1,5 +1,5 @@
 ---
-- name: Go on with whoever answers
+- name: Continue with the reachable members only
   ansible.builtin.import_role:
     name: holdfast.platform._common
     tasks_from: leaving.yml
@@ -16,8 +16,8 @@
   run_once: true
   any_errors_fatal: true
 
-# The guard asks whether queues keep their majority without it.
-- name: Stop it on its host
+# The guard checks that all queues keep quorum without this member.
+- name: Stop RabbitMQ on the host being removed
   holdfast.platform.member:
     service: rabbitmq
     units: "{{ __rabbitmq_units }}"
@@ -25,7 +25,7 @@
     guard: "{{ __rabbitmq_guard }}"
   when: inventory_hostname == rabbitmq_remove_member
 
-- name: Take it out of the cluster
+- name: Remove the member from the cluster
   holdfast.platform.rabbitmq_member:
     state: absent
     name: "{{ rabbitmq_remove_member }}"
@@ -34,22 +34,22 @@
   run_once: true
   register: __rabbitmq_left
 
-- name: Make sure that the name was one
+- name: Check that the member name is known
   ansible.builtin.assert:
     that: __rabbitmq_left.changed or rabbitmq_remove_member in __rabbitmq_nodes
     fail_msg: >-
-      rabbitmq_remove_member is {{ rabbitmq_remove_member }}, which neither the inventory nor the cluster knows; nothing was done. Known:
+      rabbitmq_remove_member is {{ rabbitmq_remove_member }}, which is in neither the inventory nor the cluster; nothing was changed. Known members:
       {{ __rabbitmq_nodes | sort | join(', ') }}
     quiet: true
   run_once: true
 
-- name: Delete its data
+- name: Delete the removed member's data
   ansible.builtin.file:
     path: "{{ __rabbitmq_data }}"
     state: absent
   when: [inventory_hostname == rabbitmq_remove_member, rabbitmq_remove_data | bool]
 
-- name: Record what was done
+- name: Record the result of the removal
   ansible.builtin.set_fact:
     recorded_figures: # noqa: var-naming[no-role-prefix]
       member: "{{ rabbitmq_remove_member }}"

@@ -1,6 +1,6 @@
 ---
-# What the cluster is made of comes back, onto members that run or onto empty ones. Messages are none of it.
-- name: Choose the copy
+# Restores the definitions to running members or to empty hosts. Messages are not restored.
+- name: Select the backup
   holdfast.platform.restic:
     settings: "{{ __rabbitmq_backup }}/settings.json"
     state: chosen
@@ -9,17 +9,17 @@
   any_errors_fatal: true
   register: __rabbitmq_chosen
 
-- name: Remember when it began
+- name: Record the start time
   ansible.builtin.set_fact:
     __rabbitmq_begin: "{{ now(utc=true).timestamp() }}"
   run_once: true
 
-- name: Make sure that there is a cluster
+- name: Deploy the cluster before the restore
   ansible.builtin.include_tasks: main.yml
   vars:
     __rabbitmq_restoring: true
 
-- name: Bring back what the copy has
+- name: Restore the definitions from the backup
   holdfast.platform.rabbitmq_restore:
     settings: "{{ __rabbitmq_backup }}/settings.json"
     copy: "{{ __rabbitmq_chosen.chosen }}"
@@ -42,7 +42,7 @@
   when: (__rabbitmq_restored.differs + __rabbitmq_restored.omitted) | length > 0
   run_once: true
 
-- name: Record what was done
+- name: Record the restore statistics
   ansible.builtin.set_fact:
     recorded_figures: # noqa: var-naming[no-role-prefix]
       copy: "{{ __rabbitmq_chosen.chosen.id[:8] }}"
@@ -55,7 +55,7 @@
       queues: "{{ __rabbitmq_restored.figures.queues }}"
   run_once: true
 
-- name: Say what was done
+- name: Show the restore statistics
   ansible.builtin.debug:
     var: recorded_figures
   run_once: true

@@ -1,31 +1,31 @@
 ---
-# Which users there are, and with which passwords, follows from the versions of the secrets: in the middle of a rotation both of a pair may log in.
-- name: Keep other controllers out
+# The versions of the secrets determine the users and their passwords. During a rotation, both users of a pair can log in.
+- name: Lock out other controllers
   holdfast.platform.rotation:
     state: fenced
     owner: rabbitmq
     take_over: "{{ rabbitmq_rotation_take_over }}"
   when: __rabbitmq_rotating | length > 0
 
-# A member knows one cookie. While some have the new one, those that lose touch don't find each other again: none may be missing.
-- name: Make sure that all members are there before the cookie changes
+# A member accepts only one cookie. While the cookies differ, a disconnected member cannot reconnect, so all members must be up.
+- name: Check that all members are healthy before the cookie changes
   holdfast.platform.rabbitmq_health:
   module_defaults:
     holdfast.platform.rabbitmq_health: "{{ __rabbitmq_access }}"
   when: "'rabbitmq/cookie' in __rabbitmq_rotating and rabbitmq_rotation_phase == 'verified'"
 
-- name: Follow the site's CA, the backup stores and the cookie
+- name: Apply changes to the site CA, the backup store keys and the cookie
   ansible.builtin.include_tasks: main.yml
   when: __rabbitmq_follows
 
-- name: Accept what is used now and next
+- name: Reconcile the users with the current and new passwords
   holdfast.platform.rabbitmq_state:
   module_defaults:
     holdfast.platform.rabbitmq_state: "{{ __rabbitmq_declared }}"
   when: __rabbitmq_rotating | length > 0 and rabbitmq_rotation_phase in ['added', 'retired']
   run_once: true
 
-- name: Try the administrator's new value from here
+- name: Test the new administrator password from this host
   holdfast.platform.credentials:
     state: accepted
     credentials: "{{ __rabbitmq_new }}"
@@ -33,20 +33,20 @@
   vars:
     __rabbitmq_new: "{{ lookup('holdfast.platform.credentials', __rabbitmq_own_credentials, phase='verified', version='next') }}"
 
-- name: Let the programs of this member use the new value
+- name: Switch this member's scripts to the new credentials
   ansible.builtin.import_tasks: main/configure.yml
   when: __rabbitmq_rotating | length > 0 and rabbitmq_rotation_phase == 'switched'
 
-# Members that are connected stay so whatever their cookies are: this connects anew.
-- name: Make sure that every member has the new cookie
+# Existing connections stay open regardless of the cookie, so this opens a new one.
+- name: Verify that all members have the new cookie
   ansible.builtin.command: {argv: [rabbitmq-diagnostics, -q, ping, -n, "{{ item }}"]}
   loop: "{{ __rabbitmq_nodes.values() }}"
   changed_when: false
   when: "'rabbitmq/cookie' in __rabbitmq_rotating and rabbitmq_rotation_phase == 'drained'"
   run_once: true
 
-# The repositories know both passphrases before the members use the new one, and the old one until they all do.
-- name: Open the repositories of the backups with what is used now and next
+# The repositories accept the new passphrase before any member uses it, and the old one until all members have switched.
+- name: Update the passphrases of the backup repositories
   holdfast.platform.restic_keys:
     service: rabbitmq
     settings: "{{ __rabbitmq_backup }}/settings.json"
@@ -54,7 +54,7 @@
   when: "'rabbitmq/backup' in __rabbitmq_rotating and __rabbitmq_backups"
   throttle: 1
 
-- name: Wait until nobody uses the old users
+- name: Wait until the old users have no connections
   holdfast.platform.rabbitmq_clients:
     users: "{{ __rabbitmq_leaving }}"
     timeout: "{{ rabbitmq_rotation_drain | holdfast.platform.typed('rabbitmq_rotation_drain') }}"
@@ -65,7 +65,7 @@
   vars:
     __rabbitmq_leaving: "{{ lookup('holdfast.platform.rabbitmq_users', rabbitmq_users, drained=true) }}"
 
-- name: Make sure that the administrator's old value is refused
+- name: Verify that the old administrator password is rejected
   holdfast.platform.credentials:
     state: refused
     credentials: "{{ __rabbitmq_old }}"

@@ -1,6 +1,6 @@
 ---
-# Newest packages, one member at a time. Run again, it goes on where it was cut off.
-- name: Upgrade member by member
+# Upgrades to the latest packages, one member at a time. Rerun an interrupted upgrade to resume it.
+- name: Perform a rolling upgrade
   module_defaults:
     holdfast.platform.rabbitmq_flags: "{{ __rabbitmq_access | combine({'khepri': rabbitmq_khepri | bool}) }}"
     holdfast.platform.rabbitmq_member: "{{ __rabbitmq_access }}"
@@ -14,19 +14,19 @@
     __rabbitmq_dues: "{{ ansible_play_hosts | map('extract', hostvars, '__rabbitmq_due') | selectattr('packages', 'defined') }}"
     __rabbitmq_newer: "{{ __rabbitmq_dues | map(attribute='packages') | flatten }}"
   block:
-    # First: it refuses an unsupported upgrade path.
-    - name: Fetch what is due
+    # This comes first, because it refuses an unsupported upgrade path.
+    - name: Download the pending packages
       holdfast.platform.upgrade:
         state: fetched
-      any_errors_fatal: true # or the members that can would go ahead, and the cluster would have two versions
+      any_errors_fatal: true # otherwise the other members would continue, leaving the cluster with mixed versions
       register: __rabbitmq_due
 
-    - name: Copy the cluster before its packages change
+    - name: Back up the definitions before the upgrade
       ansible.builtin.include_tasks: backup.yml
       when: [__rabbitmq_backups, __rabbitmq_newer | length > 0]
 
-    # A newer version does not start where a flag is off that it takes for granted.
-    - name: Turn on the feature flags of today's version
+    # A newer version does not start if a feature flag that it requires is disabled.
+    - name: Enable the feature flags of the current version
       holdfast.platform.rabbitmq_flags:
         target: "{{ __rabbitmq_newer | select('match', 'rabbitmq-server ') | map('split') | map('last') | first | default('') }}"
       run_once: true
@@ -40,11 +40,11 @@
         upgraded_leads: "{{ __rabbitmq_due.leads }}"
         upgraded_members: "{{ rabbitmq_members | map(attribute='name') }}"
 
-    # The package has given its directory back to the service.
-    - name: Configure
+    # The package has made the service user the owner of /etc/rabbitmq again.
+    - name: Reapply the configuration
       ansible.builtin.import_tasks: main/configure.yml
 
-    - name: Turn on the feature flags of the new version
+    - name: Enable the feature flags of the new version
       holdfast.platform.rabbitmq_flags:
       run_once: true
 

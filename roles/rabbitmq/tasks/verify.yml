@@ -1,14 +1,14 @@
 ---
-- name: Tell everything that is wrong
+- name: Check the cluster and its backups
   block:
-    # A message goes through a queue of three replicas at every member.
+    # Each member sends a test message through a queue with three replicas.
     - name: Check the cluster
       holdfast.platform.rabbitmq_health:
       module_defaults:
         holdfast.platform.rabbitmq_health: "{{ __rabbitmq_access }}"
   always:
-    # One member asks for all: the repositories are the same. The timer of each member is a unit that base watches.
-    - name: Check the copies
+    # The members share the repositories, so one check is enough. The base role monitors each member's backup timer.
+    - name: Check the backups
       holdfast.platform.restic:
         settings: "{{ __rabbitmq_backup }}/settings.json"
         state: verified

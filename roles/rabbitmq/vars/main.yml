@@ -1,6 +1,6 @@
 ---
-# What this role calls things on the distributions that it knows.
-# A first run installs these together with those of other services. The server is not among them: its version depends on the other members.
+# Package, unit and path names on the supported distributions.
+# The first run installs these packages together with those of other services. The server is excluded, because its version depends on the other members.
 __rabbitmq_packages: [restic, openssh-client]
 # The Erlang packages that the server needs. They change only in an upgrade, one member at a time.
 __rabbitmq_erlang:
@@ -27,21 +27,21 @@ __rabbitmq_own_files:
     effect: reload
     when: "{{ __rabbitmq_client_cas | length > 0 }}"
     content: "{{ __rabbitmq_client_cas | map(attribute='content') | join('\n') }}\n"
-  # Only a server without data reads it. It holds a password.
+  # Only a server without data reads this file. It contains a password.
   /etc/rabbitmq/conf.d/*: {mode: "0640", group: rabbitmq, effect: none}
-  # A server that runs is told by rabbitmq_member.
+  # rabbitmq_member applies the cookie to a running server.
   /etc/holdfast/rabbitmq/home/.erlang.cookie: {mode: "0400", owner: rabbitmq, group: rabbitmq, effect: none}
   /etc/holdfast/rabbitmq/access.json: {mode: "0600", effect: none}
-  # Counts from the next start on, and is worth none.
+  # Takes effect at the next start, and does not justify a restart.
   /etc/systemd/system/rabbitmq-server.service.d/*: {effect: none}
   /usr/local/lib/holdfast/rabbitmq/*: {mode: "0755", effect: none}
-  # The program is the collection's own code: what is tested is what runs.
+  # The script is installed from the collection's source, so the tested code is the code that runs.
   /usr/local/lib/holdfast/rabbitmq/snapshot:
     mode: "0755"
     effect: none
     content: "#!/usr/bin/python3\n{{ lookup('ansible.builtin.file', role_path ~ '/../../plugins/module_utils/_rabbitmq/snapshot.py') }}\n"
 
-# What the site sets itself, before what it must not. RabbitMQ looks every 5 s whether who leads a queue is still there: too late for one that was cut off.
+# Overridable defaults, then reserved settings. By default, RabbitMQ polls queue leaders every 5 s, which is too slow to detect a partitioned one.
 __rabbitmq_settings: >-
   {{ {'vm_memory_high_watermark.relative': rabbitmq_memory, 'disk_free_limit.absolute': __rabbitmq_disk_free, 'default_queue_type': 'quorum',
       'cluster_partition_handling': 'pause_minority', 'heartbeat': 30, 'raft.adaptive_failure_detector.poll_interval': 1500,
@@ -65,7 +65,7 @@ __rabbitmq_certificate_login:
   auth_mechanisms.3: EXTERNAL
 __rabbitmq_client_cas: >-
   {{ query('holdfast.platform.documents', rabbitmq_client_ca_files | holdfast.platform.listed, variable='rabbitmq_client_ca_files', format='text') }}
-# A size that RabbitMQ can read is written as it is. Converting it would restart the members of existing sites.
+# A size that RabbitMQ can parse is written unchanged. Converting it would restart the members of existing sites.
 __rabbitmq_disk_bytes: "{{ rabbitmq_disk_free | holdfast.platform.typed('rabbitmq_disk_free') }}"
 __rabbitmq_disk_free: "{{ rabbitmq_disk_free if __rabbitmq_disk_bytes and rabbitmq_disk_free | holdfast.platform.rabbitmq_size else __rabbitmq_disk_bytes }}"
 __rabbitmq_limits: "{{ __rabbitmq_settings | dict2items | selectattr('key', 'match', 'disk_free_limit[.]|vm_memory_high_watermark[.]') | items2dict }}"
@@ -73,14 +73,14 @@ __rabbitmq_plugins: >-
   {{ (['rabbitmq_management', 'rabbitmq_prometheus'] + (rabbitmq_plugins | holdfast.platform.listed | join(' ')).split()
   + (['rabbitmq_auth_mechanism_ssl'] if rabbitmq_client_certificates | bool else [])) | unique }}
 
-# RabbitMQ knows its members by names that have to resolve, and keeps them for ever.
+# RabbitMQ identifies members by node names, which must resolve and can never change.
 __rabbitmq_names: "{{ rabbitmq_members | map(attribute='name') }}"
 __rabbitmq_nodes: "{{ dict(__rabbitmq_names | zip(rabbitmq_members | map(attribute='fqdn') | map('regex_replace', '^', 'rabbit@'))) }}"
 __rabbitmq_node: "{{ __rabbitmq_nodes[inventory_hostname] }}"
 __rabbitmq_urls: "{{ dict(__rabbitmq_names | zip(rabbitmq_members | holdfast.platform.endpoints(rabbitmq_management_port))) }}"
 
-# Where the members stand that have no data, or began to found the cluster; and the others, or those that are not part of this run. In check
-# mode a new host lacks the certificate to ask them with: it would join them.
+# The membership state of the members that have no data or an interrupted bootstrap; then all other members, including those outside this run.
+# In check mode, a new host has no certificate to query the other members with, and is assumed to join them.
 __rabbitmq_beginners: >-
   {{ ansible_play_hosts | map('extract', hostvars) | selectattr('__rabbitmq_member.standing', 'defined')
   | selectattr('__rabbitmq_member.standing', 'in', ['unformed', 'founding']) }}
@@ -88,14 +88,14 @@ __rabbitmq_standings: >-
   {{ dict(__rabbitmq_beginners | map(attribute='inventory_hostname') | zip(__rabbitmq_beginners | map(attribute='__rabbitmq_member.standing'))) }}
 __rabbitmq_elsewhere: "{{ __rabbitmq_names | difference(__rabbitmq_standings) }}"
 
-# The members of this run that start without data, and the others that have a restart pending.
+# The members of this run that start without data, and whether any other member has a pending restart.
 __rabbitmq_asked: "{{ ansible_play_hosts | map('extract', hostvars) | selectattr('__rabbitmq_member.begins', 'defined') }}"
 __rabbitmq_joining: "{{ __rabbitmq_asked | selectattr('__rabbitmq_member.begins') | map(attribute='inventory_hostname') }}"
 __rabbitmq_restarting: >-
   {{ __rabbitmq_asked | rejectattr('__rabbitmq_member.begins') | map(attribute='__rabbitmq_bundle.effects') | map('dict2items') | flatten
   | selectattr('key', 'equalto', __rabbitmq_unit) | selectattr('value', 'equalto', 'restart') | length > 0 }}
 
-# Defaults of every module of this role.
+# Default options for every module of this role.
 __rabbitmq_access:
   name: "{{ inventory_hostname }}"
   members: "{{ __rabbitmq_urls }}"
@@ -104,12 +104,12 @@ __rabbitmq_access:
   user: "{{ rabbitmq_admin_user }}"
   password: "{{ rabbitmq_admin_password }}"
 
-# The page of the management interface comes without a login, as soon as the member serves.
+# The management UI page needs no login, and is available as soon as the member is serving.
 __rabbitmq_ready:
   url: "{{ __rabbitmq_urls[inventory_hostname] }}/"
   ca: "{{ __rabbitmq_pki }}/ca.crt"
 
-# Where verify tries itself, and who administers.
+# The virtual host for the test messages of verify, and the administrator.
 __rabbitmq_own_vhosts: {holdfast: {description: Where Holdfast sends messages to itself}}
 __rabbitmq_own_users:
   holdfast:
@@ -120,17 +120,17 @@ __rabbitmq_own_users:
 __rabbitmq_accounts: "{{ lookup('holdfast.platform.rabbitmq_users', rabbitmq_users | combine(__rabbitmq_own_users)) }}"
 __rabbitmq_definitions: >-
   {{ query('holdfast.platform.documents', rabbitmq_definitions_files | holdfast.platform.listed, variable='rabbitmq_definitions_files') }}
-# Defaults of the module rabbitmq_state.
+# Default options for the rabbitmq_state module.
 __rabbitmq_declared: >-
   {{ __rabbitmq_access | combine({'vhosts': rabbitmq_vhosts | combine(__rabbitmq_own_vhosts) | to_json, 'users': __rabbitmq_accounts},
   {'definitions': __rabbitmq_definitions | to_json} if rabbitmq_definitions_files | holdfast.platform.listed else {}) }}
 
-# The secrets whose rotation is at the phase that is carried out, and what the members themselves log in with.
+# The secrets whose rotation is in the current phase, and the members' own credentials.
 __rabbitmq_rotating: "{{ lookup('holdfast.platform.rotating', 'rabbitmq', rabbitmq_rotation_phase) }}"
 __rabbitmq_own_credentials:
   - {secret: rabbitmq/admin, user: holdfast, own: true}
 
-# Who may stop when: the members are asked, and the cluster's lock lies in etcd.
+# The guard queries the members and holds the cluster lock in etcd to decide when a member can stop.
 __rabbitmq_certificate:
   ca: "{{ __rabbitmq_pki }}/ca.crt"
   certificate: "{{ __rabbitmq_pki }}/rabbitmq.crt"
@@ -146,7 +146,7 @@ __rabbitmq_guard:
     {{ __rabbitmq_certificate | combine({'endpoints': rabbitmq_etcd_endpoints | holdfast.platform.listed, 'user': rabbitmq_etcd_user,
     'password': rabbitmq_etcd_password, 'prefix': rabbitmq_etcd_prefix ~ 'guard/' ~ rabbitmq_group ~ '/'}) }}
 
-# What is copied, how, and where to.
+# The backup source, schedule and repositories.
 __rabbitmq_backup_declared:
   service: rabbitmq
   title: RabbitMQ
@@ -160,7 +160,7 @@ __rabbitmq_backup_declared:
   calendar: "{{ rabbitmq_backup_calendar }}"
   keep: "{{ rabbitmq_backup_keep | holdfast.platform.typed('rabbitmq_backup_keep') }}"
 
-# Whether files change in this phase: certificates and trusted roots, those of the site's CA or all that are old, keys for the backup stores, or
+# Whether this phase changes files: certificates and trusted roots (for a site CA rotation, or when due for renewal), backup store keys, or
 # the cookie.
 __rabbitmq_follows: >-
   {{ (rabbitmq_rotation_phase in ['added', 'switched', 'retired']

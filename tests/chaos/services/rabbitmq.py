@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""RabbitMQ: its client, who leads a quorum queue, what in sync means, and which messages are there."""
+"""The chaos test adapter for RabbitMQ: client settings, queue leader, sync check and stored messages."""
 
 from __future__ import annotations
 
@@ -19,9 +19,9 @@ from tests.lab.machine import LabError
 from tests.waiting import eventually
 
 VHOST = "app"
-#: What Holdfast promises when a zone is lost.
+#: The limits that Holdfast guarantees for the loss of a zone.
 ZONE = Limits(gap=10.0)
-#: Asks the management interface of a member, as its administrator. Standard input: method, path and body.
+#: Calls a member's management API as the administrator. Standard input: method, path and body.
 API = """
 import base64, json, ssl, sys, urllib.request
 access = json.load(open("/etc/holdfast/rabbitmq/access.json"))
@@ -33,7 +33,7 @@ request = urllib.request.Request(f"{access['url']}/api{path}", data, headers, me
 tls = ssl.create_default_context(cafile=access["ca"])
 print(urllib.request.urlopen(request, timeout=60, context=tls).read().decode() or "null")
 """
-#: Takes all messages out of a queue. A quorum queue hands out 2,000 at most that are not acknowledged.
+#: Consumes all messages from a queue. A quorum queue delivers at most 2,000 unacknowledged messages.
 READ = """
 import json, ssl, sys, pika
 hosts, vhost, queue, user, password = json.load(sys.stdin)
@@ -52,14 +52,14 @@ channel.connection.close()
 
 
 class RabbitMQ(Service):
-    """One cluster, a member in each zone."""
+    """A cluster with one member in each zone."""
 
     name = "rabbitmq"
     client = Path(__file__).with_name("rabbitmq_client.py")
     queue = ""
-    """That of the last run."""
+    """The queue of the last run."""
     writer = ""
-    """The host that writes, and has the library."""
+    """The publisher host, which has the client library."""
 
     @cached_property
     def members(self) -> Sequence[str]:
@@ -70,20 +70,20 @@ class RabbitMQ(Service):
         return [*self.lab.group("tier_app"), *self.members]
 
     def api(self, host: str, path: str, method: str = "GET", body: object = None) -> Any:
-        """What a member answers; None when it does not."""
-        said = self.lab.run(
+        """Return a member's API response, or None if the request fails."""
+        output = self.lab.run(
             host, f"python3 -c {shlex.quote(API)} 2>/dev/null", json.dumps([method, path, body]), check=False
         )
-        return json.loads(said) if said.strip() else None
+        return json.loads(output) if output.strip() else None
 
     def prepare(self, host: str, run: str) -> Mapping[str, Any]:
         self.writer = host
         self.lab.run(host, "python3 -c 'import pika' 2>/dev/null || apt-get -qy install python3-pika >/dev/null")
         if self.queue != f"chaos.{run}":
-            # It is led where it is declared.
+            # The member on which a queue is declared becomes its leader.
             self.api(self.leader(), f"/queues/{VHOST}/chaos.{run}", "PUT", {"durable": True})
             self.queue = f"chaos.{run}"
-            eventually(self.known, 30, "every member knows the queue", pause=0.5)
+            eventually(self.known, 30, "the queue exists on every member", pause=0.5)
         user, password = self.lab.credential("rabbitmq/app")
         return {
             "hosts": [self.lab.address(member) for member in self.members],
@@ -97,34 +97,34 @@ class RabbitMQ(Service):
         }
 
     def known(self) -> bool:
-        """Whether all members route to the queue: others learn of it a moment after the one that made it."""
+        """Return whether all members route to the queue. It takes a moment to propagate to the other members."""
         return all(self.api(host, f"/queues/{VHOST}/{self.queue}?columns=name") for host in self.members)
 
     def leader(self) -> str:
         for host in self.members:
             queue = self.api(host, f"/queues/{VHOST}/{self.queue or 'orders'}?columns=leader")
-            named = [member for member in self.members if queue and f"@{member}." in str(queue.get("leader"))]
-            if named:
-                return named[0]
-        raise LabError("no member says who leads the queue")
+            leaders = [member for member in self.members if queue and f"@{member}." in str(queue.get("leader"))]
+            if leaders:
+                return leaders[0]
+        raise LabError("no member reports a leader for the queue")
 
     def trouble(self) -> str:
         for host in self.members:
             nodes = self.api(host, "/nodes?columns=name,running")
             if nodes is None:
-                return f"{host} does not answer"
+                return f"{host} does not respond"
             if stopped := [node["name"] for node in nodes if not node.get("running")]:
-                return f"{host} sees that {', '.join(stopped)} does not run"
+                return f"{host} reports {', '.join(stopped)} as not running"
         queues = self.api(self.members[0], "/queues?disable_stats=true&columns=name,members,online") or []
-        lame = [queue["name"] for queue in queues if set(queue.get("members", ())) - set(queue.get("online", ()))]
-        return f"replicas of {', '.join(lame[:3])} don't follow" if lame else ""
+        degraded = [queue["name"] for queue in queues if set(queue.get("members", ())) - set(queue.get("online", ()))]
+        return f"replicas of {', '.join(degraded[:3])} are not in sync" if degraded else ""
 
     def present(self, run: str) -> Mapping[str, Sequence[int]]:
-        """What a consumer gets. Replicas are not read by themselves: the queue has one content, or none."""
+        """Return the messages that a consumer receives. Replicas cannot be read individually."""
         hosts = [self.lab.address(member) for member in self.members]
-        given = json.dumps([hosts, VHOST, f"chaos.{run}", *self.lab.credential("rabbitmq/app")])
-        said = self.lab.run(self.writer, f"python3 -c {shlex.quote(READ)}", given, timeout=300)
-        return {"the queue": [int(number) for number in said.split()]}
+        stdin = json.dumps([hosts, VHOST, f"chaos.{run}", *self.lab.credential("rabbitmq/app")])
+        output = self.lab.run(self.writer, f"python3 -c {shlex.quote(READ)}", stdin, timeout=300)
+        return {"the queue": [int(number) for number in output.split()]}
 
 
 class ControllerRestart(faults.ControllerRestart):
@@ -134,9 +134,9 @@ class ControllerRestart(faults.ControllerRestart):
 
 
 class MemoryAlarm(faults.Fault):
-    """One member lets all others make their publishers wait. None may be told that a message is safe which is not."""
+    """An alarm on one member blocks publishers on all members. No message may be confirmed unless it is safe."""
 
-    what = "a member has too little memory, by its own limit"
+    what = "a member exceeds its memory high watermark"
     limits = Limits(gap=None)
     hold = 15.0
     hold_most = 15.0
@@ -148,12 +148,12 @@ class MemoryAlarm(faults.Fault):
         self.lab.run(self.victims[0], f"rabbitmqctl {self.command} {self.tight}")
 
     def heal(self) -> None:
-        usual = f"$(sed -n 's/^{self.key} *= *//p' /etc/rabbitmq/rabbitmq.conf)"
-        self.lab.run(self.victims[0], f"rabbitmqctl {self.command} {usual}")
+        configured = f"$(sed -n 's/^{self.key} *= *//p' /etc/rabbitmq/rabbitmq.conf)"
+        self.lab.run(self.victims[0], f"rabbitmqctl {self.command} {configured}")
 
 
 class DiskAlarm(MemoryAlarm):
-    what = "a member has too little space on its disk, by its own limit"
+    what = "a member falls below its free disk space limit"
     command = "set_disk_free_limit"
     tight = "100000GB"
     key = "disk_free_limit.absolute"

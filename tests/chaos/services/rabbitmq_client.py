@@ -1,9 +1,9 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What writes to RabbitMQ: sends a message, and waits until a majority has it (publisher confirms). With pika.
+"""A pika-based RabbitMQ publisher that waits until a majority has each message (publisher confirms).
 
-Runs on a host of the site, beside tests/chaos/writer.py; what it is told comes from services/rabbitmq.py.
+Runs on a site host, next to tests/chaos/writer.py. Its settings come from services/rabbitmq.py.
 """
 
 from __future__ import annotations
@@ -24,9 +24,9 @@ from pika.exceptions import UnroutableError
 class Client:
     """A connection to any of the members.
 
-    settings: hosts, port, name (that certificates prove), ca, timeout, vhost, queue, and credentials: a file with user
-    and password, read anew for each connection, or the two themselves. With lifetime, the least and the most seconds,
-    it connects anew after some time between them, as the connections of a pool do.
+    settings: hosts, port, name (to verify certificates against), ca, timeout, vhost, queue and credentials. The
+    credentials are a user and password, or a file with both that is reread for each connection. With lifetime (minimum
+    and maximum seconds), the client reconnects after a random time in that range, like a pooled connection.
     """
 
     def __init__(self, settings: dict[str, Any]) -> None:
@@ -34,9 +34,9 @@ class Client:
         self.open()
 
     def open(self) -> None:
-        """Connect to the first member that lets one in."""
-        given = self.settings["credentials"]
-        said = json.loads(Path(given).read_text(encoding="utf-8")) if isinstance(given, str) else given
+        """Connect to the first member that accepts the connection."""
+        source = self.settings["credentials"]
+        credentials = json.loads(Path(source).read_text(encoding="utf-8")) if isinstance(source, str) else source
         lifetime = self.settings.get("lifetime")
         self.until = time.monotonic() + random.uniform(*lifetime) if lifetime else math.inf  # noqa: S311
         timeout = self.settings["timeout"]
@@ -47,7 +47,7 @@ class Client:
                     host=host,
                     port=self.settings["port"],
                     virtual_host=self.settings["vhost"],
-                    credentials=pika.PlainCredentials(said["user"], said["password"]),
+                    credentials=pika.PlainCredentials(credentials["user"], credentials["password"]),
                     ssl_options=tls,
                     heartbeat=10,
                     socket_timeout=timeout,
@@ -61,18 +61,18 @@ class Client:
         self.channel.confirm_delivery()
 
     def write(self, number: int) -> None:
-        """Send one number; returns when RabbitMQ has confirmed it."""
+        """Publish one number, and return once RabbitMQ has confirmed it."""
         if time.monotonic() > self.until:
             self.close()
             self.open()
-        kept = pika.BasicProperties(delivery_mode=2)
-        self.channel.basic_publish("", self.settings["queue"], str(number).encode(), kept, mandatory=True)
+        persistent = pika.BasicProperties(delivery_mode=2)
+        self.channel.basic_publish("", self.settings["queue"], str(number).encode(), persistent, mandatory=True)
 
     def refused(self, error: Exception) -> bool:
-        """Whether the message is certainly in no queue."""
+        """Return whether the error guarantees that the message was not enqueued."""
         return isinstance(error, UnroutableError)
 
     def close(self) -> None:
-        """End the connection."""
+        """Close the connection."""
         with suppress(Exception):
             self.connection.close()

@@ -5,7 +5,7 @@
     defaults: {unit: "{{ __rabbitmq_unit }}", effect: restart}
     files: "{{ __rabbitmq_files }}"
     directories:
-      # The package gives it to the service. Who may write there decides what root's own commands read.
+      # The package makes the service user the owner, but write access here controls what root's commands read.
       /etc/rabbitmq: {owner: root, group: rabbitmq, mode: "0755"}
     validate: [["{{ __rabbitmq_programs }}/check"]]
   register: __rabbitmq_bundle

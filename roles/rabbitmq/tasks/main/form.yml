@@ -1,15 +1,15 @@
 ---
-# A host whose neighbours have data, but do not answer, must never found a second cluster.
-- name: Make sure that no member has data
+# A host must never bootstrap a second cluster while its peers have data but are unreachable.
+- name: Refuse to bootstrap if another member has data
   ansible.builtin.assert:
     that: __rabbitmq_elsewhere | length == 0
     fail_msg: >-
-      {{ inventory_hostname }} is empty and no RabbitMQ member answers, but these members have data or are not part of this run:
+      {{ inventory_hostname }} has no data and no RabbitMQ member responds, but these members have data or are not part of this run:
       {{ __rabbitmq_elsewhere | join(', ') }}.
-      A new cluster is formed by all its members in one run (without --limit); of an old one, start those that have data first.
+      To bootstrap a new cluster, include all members in one run (without --limit). For an existing cluster, start the members that have data first.
     quiet: true
 
-- name: Make sure that no older cluster can be had back
+- name: Refuse to bootstrap if backups of a previous cluster exist
   holdfast.platform.restic:
     settings: "{{ __rabbitmq_backup }}/settings.json"
     state: vacant
@@ -17,17 +17,17 @@
   when: [__rabbitmq_backups, not __rabbitmq_restoring | default(false)]
   run_once: true
 
-# All are empty, so any of them may begin.
-- name: Name the member that founds the cluster
+# No member has data, so any of them can bootstrap the cluster.
+- name: Select the bootstrap member
   ansible.builtin.set_fact:
     __rabbitmq_founder: "{{ __rabbitmq_standings | holdfast.platform.founder }}"
 
-- name: Let it start
+- name: Allow the bootstrap member to start without data
   holdfast.platform.rabbitmq_member:
     state: formed
   when: inventory_hostname == __rabbitmq_founder
 
-- name: Start it
+- name: Start the bootstrap member
   holdfast.platform.member:
     service: rabbitmq
     units: ["{{ __rabbitmq_unit }}"]
@@ -35,6 +35,6 @@
     timeout: 300
   when: inventory_hostname == __rabbitmq_founder
 
-- name: Let the others join it
+- name: Prepare the other members to join
   holdfast.platform.rabbitmq_member:
   register: __rabbitmq_member

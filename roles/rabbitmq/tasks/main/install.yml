@@ -1,5 +1,5 @@
 ---
-# A new member gets the version of the others, not the newest one of the package source.
+# A new member gets the same version as the others, not the latest one in the package repository.
 - name: Read the version of the members outside this run
   holdfast.platform.rabbitmq_preflight:
   delegate_to: "{{ item }}"

@@ -1,6 +1,6 @@
 ---
-# Stopped members start too: a join needs all of them.
-- name: Start the new and the stopped members
+# Stopped members are also started, because a join needs all members.
+- name: Start the new and stopped members
   holdfast.platform.member:
     service: rabbitmq
     units: ["{{ __rabbitmq_unit }}"]
@@ -9,8 +9,8 @@
     timeout: 300
   when: __rabbitmq_member.begins or not __rabbitmq_member.runs
 
-# Other new members are no cluster to join: each has one of its own until its turn comes.
-- name: Let a new member join the others
+# Other new members are excluded as join targets: each is a standalone cluster until it joins.
+- name: Join the new member to the cluster
   holdfast.platform.rabbitmq_member:
     state: joined
     members: "{{ __rabbitmq_urls | dict2items | rejectattr('key', 'in', __rabbitmq_new) | items2dict }}"
