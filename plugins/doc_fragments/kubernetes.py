@@ -6,12 +6,12 @@ from __future__ import annotations
 
 
 class ModuleDocFragment:
-    """How a module reaches the API of the cluster that its host is part of."""
+    """Options for connecting to the API of the cluster that the host belongs to."""
 
     DOCUMENTATION = r"""
 options:
   kubeconfig:
-    description: File that says where the API is, and how to prove who one is.
+    description: Path of the kubeconfig file with the API server's address and the credentials.
     type: path
     default: /etc/kubernetes/admin.conf
 """

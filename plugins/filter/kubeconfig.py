@@ -1,46 +1,47 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A person's way into a Kubernetes cluster."""
+"""Filter that issues a kubeconfig for a Kubernetes user."""
 
 from __future__ import annotations
 
 DOCUMENTATION = r"""
 name: kubeconfig
-short_description: A person's way into a Kubernetes cluster
+short_description: Issue a kubeconfig for a Kubernetes user
 version_added: 0.1.0
 author: [Holdfast founders (@holdfast)]
 description:
-  - Makes a key, signs a certificate for it that names a person, and puts both into a kubeconfig. No host is asked.
-  - Kubernetes can't take the certificate back. It is good for 30 days at most.
+  - Generates a private key, signs a client certificate for a user, and returns both in a kubeconfig. No host is
+    contacted.
+  - Kubernetes cannot revoke the certificate. It is valid for at most 30 days.
 positional: user, servers, groups, life
 options:
   _input:
-    description: The cluster's authorities, certificate and private key in one text each. The first one signs.
+    description: The cluster's CAs, each as one string with its certificate and private key. The first CA signs.
     type: list
     elements: str
     required: true
   user:
-    description: Whom API servers take the holder for.
+    description: User name that API servers authenticate the holder as.
     type: str
     required: true
   servers:
-    description: URLs of API servers by the names of their contexts. The first one is used.
+    description: API server URLs by context name. The first one is the current context.
     type: dict
     required: true
   groups:
-    description: Groups that the user is in.
+    description: Groups that the user belongs to.
     type: list
     elements: str
     default: []
   life:
-    description: How long it is good, such as V(12h).
+    description: Lifetime of the certificate, such as V(12h).
     type: str
     default: 12h
 """
 
 EXAMPLES = r"""
-- name: Let Anna in until the evening
+- name: Issue a 12-hour kubeconfig for Anna
   ansible.builtin.copy:
     content: "{{ authorities | holdfast.platform.kubeconfig('anna', servers, ['developers']) }}"
     dest: /root/anna.kubeconfig
@@ -53,7 +54,7 @@ EXAMPLES = r"""
 
 RETURN = r"""
 _value:
-  description: The text of the file.
+  description: Content of the kubeconfig file.
   type: str
 """
 
@@ -72,18 +73,18 @@ from ansible_collections.holdfast.platform.plugins.plugin_utils._site.duration i
 def kubeconfig(
     authorities: Sequence[str], user: str, servers: Mapping[str, str], groups: Sequence[str] = (), life: str = "12h"
 ) -> str:
-    """The text of the file. Raises AnsibleFilterError."""
+    """Return the content of the kubeconfig file. Raises AnsibleFilterError."""
     try:
         person = rules.Person(user, groups, parse_duration(life))
-        found = rules.document(authorities, person, servers, datetime.now(UTC))
+        config = rules.document(authorities, person, servers, datetime.now(UTC))
     except (authority.PkiError, ValueError) as error:
         raise AnsibleFilterError(f"kubeconfig: {error}") from error
-    return json.dumps(found, indent=2) + "\n"
+    return json.dumps(config, indent=2) + "\n"
 
 
 class FilterModule:
-    """Ansible's way to find the filter."""
+    """Ansible filter plugin entry point."""
 
     def filters(self) -> dict[str, Callable[..., Any]]:
-        """Name the filter."""
+        """Return the filters by name."""
         return {"kubeconfig": kubeconfig}

@@ -1,26 +1,26 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What a site declares of a Kubernetes cluster's content, in the API's own words."""
+"""Filter that converts a site's declared Kubernetes resources to API objects."""
 
 from __future__ import annotations
 
 DOCUMENTATION = r"""
 name: kubernetes_content
-short_description: What a site declares of a Kubernetes cluster's content, in the API's own words
+short_description: Convert a site's declared Kubernetes resources to API objects
 version_added: 0.1.0
 author: [Holdfast founders (@holdfast)]
 description:
-  - Makes manifests of namespaces, priority classes, storage classes and local volumes, and says what each node has to
-    bear. Everything is judged first; what is wrong is named by its variable.
+  - Builds manifests for namespaces, priority classes, storage classes and local volumes, and returns the labels,
+    annotations and taints of each node. All input is validated first, and each error names its variable.
 positional: hosts, pools
 options:
   _input:
-    description: Variables of the role C(kubernetes_content) by their names.
+    description: Variables of the C(kubernetes_content) role, by name.
     type: dict
     required: true
   hosts:
-    description: The nodes, as P(holdfast.platform.hosts#lookup) gives them.
+    description: The nodes, as returned by P(holdfast.platform.hosts#lookup).
     type: list
     elements: dict
     required: true
@@ -45,9 +45,9 @@ EXAMPLES = r"""
 RETURN = r"""
 _value:
   description:
-    - C(nodes), what M(holdfast.platform.kubernetes_nodes) brings each one to, and C(identities), names and addresses of
-      each.
-    - C(objects), manifests, and C(dns_address), where the cluster's name server answers.
+    - C(nodes) is the desired state of each node for M(holdfast.platform.kubernetes_nodes), and C(identities) has the
+      names and addresses of each node.
+    - C(objects) is the list of manifests, and C(dns_address) is the address of the cluster DNS service.
   type: dict
 """
 
@@ -63,7 +63,7 @@ from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems i
 def kubernetes_content(
     declared: Mapping[str, Any], hosts: Sequence[Mapping[str, str]], pools: Mapping[str, str]
 ) -> dict[str, Any]:
-    """Shape what is declared. Raises AnsibleFilterError that names what is wrong."""
+    """Convert the declared variables. Raises AnsibleFilterError that lists the invalid ones."""
     try:
         return kube_content.content(declared, hosts, pools)
     except InvalidError as error:
@@ -71,8 +71,8 @@ def kubernetes_content(
 
 
 class FilterModule:
-    """Ansible's way to find the filter."""
+    """Ansible filter plugin entry point."""
 
     def filters(self) -> dict[str, Callable[..., Any]]:
-        """Name the filter."""
+        """Return the filters by name."""
         return {"kubernetes_content": kubernetes_content}

@@ -7,61 +7,61 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: kubernetes_authorities
-short_description: Take a Kubernetes cluster from one authority to another
+short_description: Run the checks and steps of a Kubernetes CA rotation
 version_added: 0.1.0
 author:
   - Holdfast founders (@holdfast)
 description:
-  - What C(playbooks/rotate.yml) asks of control planes between the phases of the rotation of the cluster's authorities.
-  - With O(state=accepted) it fails unless this control plane takes certificates of the authorities that come.
-  - With O(state=published) it waits until the files of all pods have both authorities, and starts workloads anew, each
-    by its own strategy. Clients older than client-go 1.36 read that file once.
-  - With O(state=served) it approves what kubelets want to serve with, until all of them have certificates of the
-    authority that signs.
-  - With O(state=refused) it fails unless this control plane refuses certificates of the authorities that left.
+  - Used by C(playbooks/rotate.yml) on control plane nodes between the phases of a CA rotation.
+  - With O(state=accepted), fails unless this control plane node accepts certificates signed by the new CAs.
+  - With O(state=published), waits until the CA bundle for all pods contains both CAs, then restarts workloads, each
+    with its own update strategy. Clients older than client-go 1.36 read the bundle only once.
+  - With O(state=served), approves kubelet serving certificate requests until every kubelet has a certificate from the
+    signing CA.
+  - With O(state=refused), fails unless this control plane node rejects certificates signed by the retired CAs.
 extends_documentation_fragment:
   - holdfast.platform.kubernetes
 attributes:
   check_mode:
     support: full
-    description: Says which workloads would be started anew. Nothing else is asked.
+    description: Reports which workloads would be restarted. The other checks are skipped.
   diff_mode:
     support: none
-    description: There is nothing to show.
+    description: The module does not return a diff.
 options:
   state:
-    description: The question, or the step.
+    description: The check or step to run.
     type: str
     choices: [accepted, published, served, refused]
     required: true
   authorities:
     description:
-      - Those that come or left, for V(accepted) and V(refused). Private key and certificate in PEM, by the names of
-        their secrets, which are V(ca), V(etcd_ca) and V(front_proxy_ca).
+      - The new CAs for V(accepted), or the retired CAs for V(refused). Maps each secret name (V(ca), V(etcd_ca) or
+        V(front_proxy_ca)) to its private key and certificate in PEM format.
     type: dict
     default: {}
   address:
-    description: Address of this control plane, for V(accepted) and V(refused).
+    description: Address of this control plane node, for V(accepted) and V(refused).
     type: str
   port:
-    description: Port of its API server.
+    description: Port of the node's API server.
     type: int
     default: 6443
   nodes:
-    description: The nodes whose kubelets are asked, for V(served).
+    description: Nodes whose kubelets are checked, for V(served).
     type: list
     elements: str
     default: []
   timeout:
-    description: Seconds until it has to be true.
+    description: Seconds to wait for the requested state.
     type: int
     default: 600
 notes:
-  - The host needs the C(openssl) program.
+  - Requires the C(openssl) command on the host.
 """
 
 EXAMPLES = r"""
-- name: Let pods trust both authorities
+- name: Publish both CAs to pods
   holdfast.platform.kubernetes_authorities:
     state: published
   run_once: true
@@ -69,7 +69,7 @@ EXAMPLES = r"""
 
 RETURN = r"""
 workloads:
-  description: What was started anew, or would be, C(kind/namespace/name).
+  description: Workloads that were (or would be) restarted, as C(kind/namespace/name).
   type: list
   elements: str
   returned: with O(state=published)
@@ -87,14 +87,14 @@ from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes.clie
 
 
 def published(module: AnsibleModule, trusted: str) -> None:
-    """Have pods trust what this control plane trusts, and leave the module."""
-    given, check = module.params, module.check_mode
-    client = Client(read_kubeconfig(given["kubeconfig"]))
-    workloads, alone = authorities.publish(client, trusted, given["timeout"], check=check)
-    if alone:
+    """Publish this control plane node's CA bundle to pods, and exit the module."""
+    params, check = module.params, module.check_mode
+    client = Client(read_kubeconfig(params["kubeconfig"]))
+    workloads, unmanaged = authorities.publish(client, trusted, params["timeout"], check=check)
+    if unmanaged:
         module.warn(
-            f"nobody starts these pods anew: {', '.join(alone)}. When their programs read whom they trust only once, "
-            "they lose the API in the next phases; replace them"
+            f"these pods are not restarted automatically: {', '.join(unmanaged)}. If they read the CA bundle only "
+            "once, they will lose access to the API in the next phases; recreate them"
         )
     module.exit_json(changed=bool(workloads), workloads=workloads)
 
@@ -113,7 +113,7 @@ def main() -> None:
         required_if=[("state", "accepted", ["address"]), ("state", "refused", ["address"])],
         supports_check_mode=True,
     )
-    given, state = module.params, module.params["state"]
+    params, state = module.params, module.params["state"]
     problems: list[str] = []
     try:
         trusted = trust.CA.read_text(encoding="utf-8")
@@ -122,11 +122,11 @@ def main() -> None:
         elif module.check_mode:
             module.exit_json(changed=False)
         elif state == "served":
-            client = Client(read_kubeconfig(given["kubeconfig"]))
-            serving.insist(client, trust.signer(trusted), given["nodes"], given["timeout"])
+            client = Client(read_kubeconfig(params["kubeconfig"]))
+            serving.insist(client, trust.signer(trusted), params["nodes"], params["timeout"])
         else:
             problems = authorities.judged(
-                given["authorities"], given["address"], given["port"], given["timeout"], trusted=state == "accepted"
+                params["authorities"], params["address"], params["port"], params["timeout"], trusted=state == "accepted"
             )
     except (Failed, OSError) as failure:
         module.fail_json(msg=str(failure))

@@ -7,30 +7,30 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: kubernetes_drain
-short_description: Take pods from nodes before they are worked at, and let them have some again
+short_description: Drain, uncordon or delete Kubernetes nodes
 version_added: 0.1.0
 author:
   - Holdfast founders (@holdfast)
 description:
-  - Runs on a control plane. With O(state=drained) all of O(nodes) are cordoned, and then drained one after the other by
-    C(kubectl drain), which respects PodDisruptionBudgets. Pods of DaemonSets and static pods stay, and what pods keep
-    in C(emptyDir) is lost.
-  - When pods don't leave in time, the call fails, says which and why, and the nodes stay cordoned.
-  - With O(state=absent) nodes are no longer part of the cluster; their hosts are not asked.
-  - With O(state=released) nodes that were drained here may have pods again, once they are ready. A node that a person
-    has cordoned stays so.
+  - Runs on a control plane node. With O(state=drained), all O(nodes) are cordoned and then drained one at a time with
+    C(kubectl drain), which respects PodDisruptionBudgets. DaemonSet pods and static pods stay, and data in C(emptyDir)
+    volumes is lost.
+  - If pods cannot be evicted in time, the module fails and reports which pods and why. The nodes stay cordoned.
+  - With O(state=absent), the nodes are deleted from the cluster. Their hosts are not contacted.
+  - With O(state=released), nodes that this module drained are uncordoned once they are ready. A manually cordoned node
+    stays cordoned.
 extends_documentation_fragment:
   - holdfast.platform.kubernetes
 attributes:
   check_mode:
     support: full
-    description: Says which pods would leave.
+    description: Reports which pods would be evicted.
   diff_mode:
     support: none
-    description: Pods are told by RV(pods).
+    description: Evicted pods are returned in RV(pods) instead.
 options:
   state:
-    description: What the nodes have to be.
+    description: Desired state of the nodes.
     type: str
     choices: [drained, released, absent]
     required: true
@@ -40,26 +40,26 @@ options:
     elements: str
     required: true
   skip_absent:
-    description: Whether names that are no nodes of the cluster are passed over. They are an error otherwise.
+    description: Whether to skip names that are not nodes of the cluster instead of failing.
     type: bool
     default: false
   why:
-    description: Stands at the nodes for people to read, while they are drained.
+    description: Reason for the drain, shown in an annotation on each node while it is drained.
     type: str
     default: maintenance
   match_why:
-    description: With O(state=released), leave a node cordoned that was drained for another reason than O(why).
+    description: With O(state=released), keep a node cordoned if it was drained for a reason other than O(why).
     type: bool
     default: false
     version_added: 0.2.0
   timeout:
-    description: Seconds for one node, to become empty or to be ready.
+    description: Seconds to wait for each node to be drained or to become ready.
     type: int
     default: 300
 """
 
 EXAMPLES = r"""
-- name: Empty a zone
+- name: Drain a zone
   holdfast.platform.kubernetes_drain:
     state: drained
     nodes: [application-b1, application-b2]
@@ -68,11 +68,11 @@ EXAMPLES = r"""
 
 RETURN = r"""
 pods:
-  description: Pods that left, or would, by node.
+  description: Pods that were (or would be) evicted, by node.
   type: dict
   returned: with O(state=drained)
 nodes:
-  description: Nodes that were let go or deleted, or would be.
+  description: Nodes that were (or would be) uncordoned or deleted.
   type: list
   elements: str
   returned: with O(state=released) and O(state=absent)
@@ -102,22 +102,22 @@ def main() -> None:
         },
         supports_check_mode=True,
     )
-    given, check = module.params, module.check_mode
+    params, check = module.params, module.check_mode
     try:
-        client = Client(read_kubeconfig(given["kubeconfig"]))
-        nodes = [Node(client, name, given["kubeconfig"]) for name in given["nodes"]]
-        if given["state"] == "released":
-            why = given["why"] if given["match_why"] else ""
-            released = [node.name for node in nodes if node.release(given["timeout"], check=check, why=why)]
+        client = Client(read_kubeconfig(params["kubeconfig"]))
+        nodes = [Node(client, name, params["kubeconfig"]) for name in params["nodes"]]
+        if params["state"] == "released":
+            why = params["why"] if params["match_why"] else ""
+            released = [node.name for node in nodes if node.release(params["timeout"], check=check, why=why)]
             module.exit_json(changed=bool(released), nodes=released)
-        if given["state"] == "absent":
+        if params["state"] == "absent":
             deleted = [node.name for node in nodes if node.delete(check=check)]
             module.exit_json(changed=bool(deleted), nodes=deleted)
-        if given["skip_absent"]:
+        if params["skip_absent"]:
             nodes = [node for node in nodes if node.exists()]
-        # All of them first: what leaves one must not go to the next one.
-        cordoned = [node.cordon(given["why"], check=check) for node in nodes]
-        pods = {node.name: node.empty(given["timeout"], check=check) for node in nodes}
+        # Cordon all nodes first, so that evicted pods are not scheduled on the next node to be drained.
+        cordoned = [node.cordon(params["why"], check=check) for node in nodes]
+        pods = {node.name: node.empty(params["timeout"], check=check) for node in nodes}
     except Failed as failure:
         module.fail_json(msg=str(failure))
     module.exit_json(changed=any(cordoned) or any(pods.values()), pods=pods)

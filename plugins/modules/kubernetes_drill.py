@@ -7,36 +7,36 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: kubernetes_drill
-short_description: Prove a copy of a Kubernetes cluster, beside the cluster
+short_description: Test a Kubernetes backup without affecting the cluster
 version_added: 0.1.0
 author:
   - Holdfast founders (@holdfast)
 description:
-  - Runs on a control plane. Fetches and checks the copy, and brings it up with a member of etcd and an API server of
-    their own, on 127.0.0.1 alone and under limits of CPU and memory, out of the images that are there.
-  - Reads all objects through that API, which decrypts Secrets with the keys that came with the copy. Every object of
-    the live cluster that is older than the copy has to be in it. Events and leases are left out.
-  - Writes an object into the copy, and a watch has to tell. Afterwards all of it is removed, and so is what a drill
-    left that was killed.
-  - The live cluster is only read.
+  - Runs on a control plane node. Downloads and verifies the backup, then restores it to a separate etcd member and API
+    server. These run from the local images with CPU and memory limits, and listen only on 127.0.0.1.
+  - Reads all objects through that API server, which decrypts Secrets with the keys saved in the backup. Every object in
+    the live cluster that predates the backup must be in it. Events and Leases are excluded.
+  - Writes an object to the restored cluster and checks that a watch reports it. Then removes everything that it
+    created, including leftovers of a drill that was killed.
+  - Access to the live cluster is read-only.
 attributes:
   check_mode:
     support: none
-    description: A drill changes nothing that lasts.
+    description: A drill makes no lasting changes.
   diff_mode:
     support: none
-    description: A copy has no diff.
+    description: The module does not return a diff.
 options:
   settings:
-    description: File with the backup settings of the service.
+    description: Path of the service's backup settings file.
     type: path
     default: /etc/holdfast/backup/kubernetes/settings.json
   copy:
-    description: The chosen copy, as M(holdfast.platform.restic) returns it.
+    description: The backup to test, as returned by M(holdfast.platform.restic).
     type: dict
     required: true
   timeout:
-    description: Seconds until the copy's API server has to be ready.
+    description: Seconds to wait for the drill's API server to become ready.
     type: int
     default: 180
 seealso:
@@ -44,13 +44,13 @@ seealso:
 """
 
 EXAMPLES = r"""
-- name: Choose the newest copy
+- name: Select the latest backup
   holdfast.platform.restic:
     settings: /etc/holdfast/backup/kubernetes/settings.json
     state: chosen
   register: newest
 
-- name: Prove it
+- name: Test the backup
   holdfast.platform.kubernetes_drill:
     copy: "{{ newest.chosen }}"
 """
@@ -58,8 +58,8 @@ EXAMPLES = r"""
 RETURN = r"""
 figures:
   description:
-    - C(objects), C(secrets) and C(kinds) that were read; C(rpo_seconds), the age of the copy.
-    - C(fetch_seconds), C(recover_seconds) until the API was ready, and C(verify_seconds).
+    - The numbers of C(objects), C(secrets) and C(kinds) that were read, and C(rpo_seconds), the age of the backup.
+    - The durations C(fetch_seconds), C(recover_seconds) (until the API was ready) and C(verify_seconds).
   type: dict
   returned: success
 """
@@ -83,22 +83,22 @@ def main() -> None:
             "timeout": {"type": "int", "default": 180},
         },
     )
-    given = module.params
+    params = module.params
     try:
-        settings, copy = restic.load(given["settings"]), restic.Copy.of(given["copy"])
-        place = settings.home / "drill" / copy.id
+        settings, backup = restic.load(params["settings"]), restic.Copy.of(params["copy"])
+        directory = settings.home / "drill" / backup.id
         with restoring("kubernetes"):
             try:
-                begin = time.monotonic()
-                restic.fetch(settings, copy, place)
-                fetched = time.monotonic() - begin
-                figures = drill.drill(place, copy.time, given["timeout"])
+                started_at = time.monotonic()
+                restic.fetch(settings, backup, directory)
+                fetch_seconds = time.monotonic() - started_at
+                results = drill.drill(directory, backup.time, params["timeout"])
             finally:
-                shutil.rmtree(place.parent, ignore_errors=True)
+                shutil.rmtree(directory.parent, ignore_errors=True)
     except (Failed, OSError, restic.BackupError) as error:
         module.fail_json(msg=str(error))
-    figures.update(fetch_seconds=round(fetched, 1), rpo_seconds=round(time.time() - copy.time, 1))
-    module.exit_json(changed=False, figures=figures)
+    results.update(fetch_seconds=round(fetch_seconds, 1), rpo_seconds=round(time.time() - backup.time, 1))
+    module.exit_json(changed=False, figures=results)
 
 
 if __name__ == "__main__":

@@ -7,28 +7,28 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: kubernetes_encryption
-short_description: Which keys the Secrets of a Kubernetes cluster are encrypted with in etcd
+short_description: Reload encryption keys and re-encrypt the Secrets of a Kubernetes cluster
 version_added: 0.1.0
 author:
   - Holdfast founders (@holdfast)
 description:
-  - Runs on a control plane. V(loaded) waits until its API server has read the keys that lie on the host, which it does
-    once a minute.
-  - V(rewritten) writes all Secrets anew unless every one of them is encrypted with the first key already, and makes
-    sure of it in etcd itself.
+  - Runs on a control plane node. V(loaded) waits until the node's API server has loaded the encryption keys on the
+    host. The API server reloads them once a minute.
+  - V(rewritten) rewrites all Secrets unless they are all encrypted with the first key already, and verifies the result
+    directly in etcd.
 extends_documentation_fragment:
   - holdfast.platform.etcd
   - holdfast.platform.kubernetes
 attributes:
   check_mode:
     support: full
-    description: Says whether Secrets would be written anew.
+    description: Reports whether Secrets would be rewritten.
   diff_mode:
     support: none
-    description: Values of Secrets are never shown.
+    description: Secret values are never shown.
 options:
   state:
-    description: What has to be so.
+    description: The state to ensure.
     type: str
     choices: [loaded, rewritten]
     required: true
@@ -37,7 +37,7 @@ options:
     type: str
     required: true
   timeout:
-    description: Seconds until the API server has to have read the keys.
+    description: Seconds to wait for the API server to load the keys.
     type: int
     default: 180
 """
@@ -52,7 +52,7 @@ EXAMPLES = r"""
 
 RETURN = r"""
 encrypted:
-  description: How many Secrets are encrypted with which key, by its name; not at all under an empty name.
+  description: Number of Secrets by encryption key name. Unencrypted Secrets are counted under an empty name.
   type: dict
   returned: with O(state=rewritten)
 """
@@ -83,19 +83,19 @@ def main() -> None:
         },
         supports_check_mode=True,
     )
-    given = module.params
+    params = module.params
     result: dict[str, object] = {"changed": False}
     try:
-        if given["state"] == "loaded":
+        if params["state"] == "loaded":
             if not module.check_mode:
-                rules.await_reload(given["server"], Path(given["kubeconfig"]), given["timeout"])
+                rules.await_reload(params["server"], Path(params["kubeconfig"]), params["timeout"])
         else:
-            etcd = Etcd(given["endpoints"], **{name: given[name] for name in ("ca", "certificate", "key")})
-            found = rules.count(rules.stored(etcd))
-            changed = bool(set(found) - {rules.first()})
+            etcd = Etcd(params["endpoints"], **{name: params[name] for name in ("ca", "certificate", "key")})
+            counts = rules.count(rules.stored(etcd))
+            changed = bool(set(counts) - {rules.first()})
             if changed and not module.check_mode:
-                found = rules.renew(Client(read_kubeconfig(given["kubeconfig"])), etcd)
-            result = {"changed": changed, "encrypted": dict(found)}
+                counts = rules.renew(Client(read_kubeconfig(params["kubeconfig"])), etcd)
+            result = {"changed": changed, "encrypted": dict(counts)}
     except (Failed, OSError) as error:
         module.fail_json(msg=str(error))
     module.exit_json(**result)

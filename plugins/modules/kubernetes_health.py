@@ -7,27 +7,27 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: kubernetes_health
-short_description: Check a Kubernetes cluster from one of its control planes
+short_description: Check the health of a Kubernetes cluster from a control plane node
 version_added: 0.1.0
 author:
   - Holdfast founders (@holdfast)
 description:
-  - Asks over the network, as clients do, and fails with all that is wrong. Changes nothing.
-  - API servers that are not ready; nodes that are missing, that nobody declared, not ready, short of something or
-    cordoned; kubelets without a certificate; requests for certificates that are undecided; name servers that don't
-    answer, at the service's address and each at its own; missing metrics.
+  - Probes the cluster over the network, as a client would, and fails with a list of all problems. Changes nothing.
+  - Reports API servers that are not ready; nodes that are missing, undeclared, not ready, under resource pressure or
+    cordoned; kubelets without a certificate; pending certificate signing requests; DNS failures at the Service address
+    or at any replica; and missing metrics.
 extends_documentation_fragment:
   - holdfast.platform.kubernetes
 attributes:
   check_mode:
     support: full
-    description: It only reads.
+    description: The module is read-only.
   diff_mode:
     support: none
-    description: It only reads.
+    description: The module is read-only.
 options:
   nodes:
-    description: Names and addresses of each declared node, by its name.
+    description: Names and addresses of each declared node, by node name.
     type: dict
     required: true
   servers:
@@ -36,11 +36,11 @@ options:
     elements: str
     required: true
   dns:
-    description: The C(address) of the cluster's name server, and a C(name) that it has to know.
+    description: The C(address) of the cluster DNS service, and a C(name) that it must resolve.
     type: dict
     required: true
   metrics:
-    description: Whether every node has to have metrics. Waits a minute for those of nodes that have just joined.
+    description: Whether every node must have metrics. Waits up to a minute for the metrics of newly joined nodes.
     type: bool
     default: true
 """
@@ -56,7 +56,7 @@ EXAMPLES = r"""
 
 RETURN = r"""
 problems:
-  description: What is wrong, in words.
+  description: A message for each problem.
   type: list
   elements: str
   returned: always
@@ -84,11 +84,11 @@ def main() -> None:
         },
         supports_check_mode=True,
     )
-    given = module.params
+    params = module.params
     try:
-        client = Client(read_kubeconfig(given["kubeconfig"]))
-        reading = rules.read(client, given["nodes"], given["servers"], given["dns"], metrics=given["metrics"])
-        problems = rules.judge(given["nodes"], reading, metrics=given["metrics"])
+        client = Client(read_kubeconfig(params["kubeconfig"]))
+        results = rules.read(client, params["nodes"], params["servers"], params["dns"], metrics=params["metrics"])
+        problems = rules.judge(params["nodes"], results, metrics=params["metrics"])
     except Failed as failure:
         problems = [str(failure)]
     if problems:

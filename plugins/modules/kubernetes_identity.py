@@ -7,23 +7,23 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: kubernetes_identity
-short_description: Let named hosts join a Kubernetes cluster, each as itself
+short_description: Issue per-node credentials for joining a Kubernetes cluster
 version_added: 0.1.0
 author:
   - Holdfast founders (@holdfast)
 description:
-  - Runs on a control plane. Every node gets a certificate of its own name for an hour, which is long enough to join. It
-    can't pass for another node with it.
-  - The results have keys, so the task needs C(no_log).
+  - Runs on a control plane node. Each node gets a certificate for its own name, valid for one hour, which is long
+    enough to join. A node cannot use it to impersonate another node.
+  - The result contains private keys, so set C(no_log) on the task.
 extends_documentation_fragment:
   - holdfast.platform.kubernetes
 attributes:
   check_mode:
     support: full
-    description: Makes no identities; they are empty.
+    description: Issues no credentials and returns empty values.
   diff_mode:
     support: none
-    description: An identity has no diff.
+    description: The module does not return a diff.
 options:
   nodes:
     description: Names of the nodes.
@@ -33,7 +33,7 @@ options:
 """
 
 EXAMPLES = r"""
-- name: Let two nodes join
+- name: Issue join credentials for two nodes
   holdfast.platform.kubernetes_identity:
     nodes: [app-a1, app-b1]
   register: answer
@@ -42,11 +42,11 @@ EXAMPLES = r"""
 
 RETURN = r"""
 identities:
-  description: For each node what O(holdfast.platform.kubernetes_member#module:identity) takes. Secret.
+  description: The value for O(holdfast.platform.kubernetes_member#module:identity), by node. Sensitive.
   type: dict
   returned: success
 version:
-  description: Version of Kubernetes that a node has to have to join, such as v1.36.3.
+  description: Kubernetes version that a node must have to join, such as v1.36.3.
   type: str
   returned: success
 """

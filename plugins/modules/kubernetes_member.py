@@ -7,35 +7,35 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: kubernetes_member
-short_description: Let a host found or join a Kubernetes cluster with kubeadm, and keep its control plane as declared
+short_description: Bootstrap or join a Kubernetes cluster with kubeadm, and reconcile the control plane
 version_added: 0.1.0
 author:
   - Holdfast founders (@holdfast)
 description:
-  - With O(state=present) it tells where the host stands. A control plane that belongs to the cluster is brought to its
-    configuration in the same call. Static pods that differ from what kubeadm would write today are replaced, and
-    certificates that are old are renewed, one control plane at a time under O(guard). What kubeadm keeps in the cluster
-    is uploaded anew.
-  - Every member trusts the authorities in O(ca), of which the first one signs. Certificates that another one signed are
-    renewed, those of the kubelet by itself.
-  - With O(state=founded) a host founds a cluster. Ask for that only when no control plane has one.
-  - With O(state=joined) a host joins the live cluster. A control plane takes the place of one
-    of its name that lost its data; it is refused while a member of etcd does not answer.
-  - With O(state=absent) a host that was taken out of the cluster forgets it. The data of its etcd are put aside as
-    C(removed), below the directory that they are in.
-  - What was cut off goes on in the next call. While a restore is under way the call fails, and changes nothing.
+  - With O(state=present), reports the host's membership state. A control plane node that is already a member is also
+    reconciled with its configuration. Static pods that differ from what kubeadm would write now are replaced, and
+    expiring certificates are renewed, one control plane node at a time under O(guard). kubeadm's in-cluster
+    configuration is updated.
+  - Every member trusts the CAs in O(ca), the first of which is the signing CA. Certificates issued by another CA are
+    renewed; the kubelet renews its own.
+  - With O(state=founded), the host bootstraps a cluster. Use this only if no control plane node has a cluster.
+  - With O(state=joined), the host joins the live cluster. A control plane node replaces any node of the same name that
+    lost its data. Its join is refused while an etcd member does not respond.
+  - With O(state=absent), resets a host that was removed from the cluster. Its etcd data is moved to the C(removed)
+    subdirectory of the data directory.
+  - An interrupted operation resumes on the next run. During a restore, the module fails without changing anything.
 extends_documentation_fragment:
   - holdfast.platform.guard
 attributes:
   check_mode:
     support: full
-    description: Says what would be done, and warns when the guard would refuse it as things are.
+    description: Reports what would be done, and warns if the guard would currently refuse it.
   diff_mode:
     support: full
-    description: Manifests of static pods, and kubeadm's configuration in the cluster.
+    description: Shows static pod manifests and kubeadm's in-cluster configuration.
 options:
   state:
-    description: What to do.
+    description: The operation to perform.
     type: str
     choices: [present, founded, joined, absent]
     default: present
@@ -44,69 +44,69 @@ options:
     type: str
     required: true
   address:
-    description: Its own address. Needed for every O(state) but V(absent), and so are O(config), O(server), O(servers).
+    description: Address of the node. Required unless O(state=absent), as are O(config), O(server) and O(servers).
     type: str
   config:
-    description: kubeadm's documents. Their C(kubernetesVersion) is taken from the kubeadm that is installed.
+    description: The kubeadm configuration as YAML. Its C(kubernetesVersion) is set to that of the installed kubeadm.
     type: str
   server:
     description: Base URL at which nodes reach the cluster.
     type: str
   servers:
-    description: Base URLs of all API servers, to see whether there is a cluster.
+    description: Base URLs of all API servers, used to detect an existing cluster.
     type: list
     elements: str
   ca:
-    description: File of the authorities that nodes trust.
+    description: Path of the CA bundle that nodes trust.
     type: path
     default: /etc/kubernetes/pki/ca.crt
   control_plane:
-    description: Whether the host is a control plane. Other nodes have no authorities, and need O(identity) to join.
+    description: Whether the host is a control plane node. Workers have no CA keys and need O(identity) to join.
     type: bool
     default: false
   identity:
-    description: What another node joins with. See M(holdfast.platform.kubernetes_identity).
+    description: Credentials that a worker joins with. See M(holdfast.platform.kubernetes_identity).
     type: dict
   token:
-    description: Bootstrap token to join with in the place of O(identity). See M(holdfast.platform.kubernetes_token).
+    description: Bootstrap token to join with instead of O(identity). See M(holdfast.platform.kubernetes_token).
     type: str
   cluster_version:
-    description: The cluster's version, which has to be that of this host's programs. It comes with O(identity).
+    description: The cluster version, returned along with O(identity). It must match the version on this host.
     type: str
     default: ""
   units:
-    description: Units of the control plane that have to be enabled and running, such as timers.
+    description: Control plane systemd units that must be enabled and running, such as timers.
     type: list
     elements: str
     default: []
   effects:
-    description: What a bundle asks for, a unit and V(reload) or V(restart) each.
+    description: Effects requested by a bundle, mapping each unit to V(reload) or V(restart).
     type: dict
     default: {}
   bundles:
-    description: Bundles whose pending effects are done with when the steps succeed.
+    description: Bundles whose pending effects are cleared when the steps succeed.
     type: list
     elements: str
     default: []
   renew_days:
-    description: Days of life left with which a control plane's certificates are renewed.
+    description: Renew a control plane node's certificates when they expire within this many days.
     type: int
     default: 120
   api_names:
     description:
-      - Names and addresses of the API beyond those of its members. When a control plane's certificate lacks one, it is
-        made anew.
+      - Additional names and addresses of the API, besides those of its members. An API server certificate that lacks
+        one of them is reissued.
     type: list
     elements: str
     default: []
   timeout:
-    description: Seconds until a static pod has to serve again.
+    description: Seconds to wait for a static pod to become ready again.
     type: int
     default: 300
 """
 
 EXAMPLES = r"""
-- name: Ask where this worker stands
+- name: Read the membership state of this worker
   holdfast.platform.kubernetes_member:
     name: application-a1
     address: 10.78.1.21
@@ -119,17 +119,18 @@ EXAMPLES = r"""
 RETURN = r"""
 standing:
   description:
-    - Where the host stood before this call.
-    - V(member) belongs to the cluster; V(joinable) does not, and a live cluster is there; V(unformed) does not, and
-      nobody answers; V(founding) began to found a cluster.
+    - Membership state of the host before this task.
+    - V(member) means that it belongs to the cluster. V(joinable) means that it does not, and a live cluster exists.
+      V(unformed) means that it does not, and no API server responds. V(founding) means that it started to bootstrap a
+      cluster.
   type: str
   returned: always
 asked:
-  description: Whether the other members could be asked. Check mode can't do so on a host without certificates.
+  description: Whether the other members could be queried. False in check mode on a host without certificates.
   type: bool
-  returned: always but with O(state=absent)
+  returned: unless O(state=absent)
 steps:
-  description: What was done, or would be.
+  description: Steps that were (or would be) performed.
   type: list
   elements: str
   returned: always
@@ -164,73 +165,77 @@ from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes impo
 NEEDED = ["address", "config", "server", "servers"]
 
 
-def units(given: dict[str, Any], *, check: bool) -> list[str]:
-    """Bring the units to enabled and running, and carry out effects. Returns the steps."""
-    if any(effect != "none" for effect in given["effects"].values()) and not check:
+def units(params: dict[str, Any], *, check: bool) -> list[str]:
+    """Enable and start the units, apply pending effects, and return the steps."""
+    if any(effect != "none" for effect in params["effects"].values()) and not check:
         run(["systemctl", "daemon-reload"])
-    steps = cluster_member.plan(cluster_member.read_units(given["units"]), given["effects"])
+    steps = cluster_member.plan(cluster_member.read_units(params["units"]), params["effects"])
     if not check:
         for step in steps:
-            cluster_member.carry_out(step, given["timeout"])
-        engine.carried_out(given["bundles"], given["effects"])
+            cluster_member.carry_out(step, params["timeout"])
+        engine.carried_out(params["bundles"], params["effects"])
     return [f"{step.verb} {step.unit}" for step in steps]
 
 
 def act(module: AnsibleModule) -> dict[str, Any]:
-    """Do what is asked for."""
-    given, check = module.params, module.check_mode
+    """Apply the requested state and return the module result."""
+    params, check = module.params, module.check_mode
     host = kubernetes_kubeadm.look()
-    if given["state"] == "absent":
-        there = host.joined or bool(host.begun)
+    if params["state"] == "absent":
+        has_state = host.joined or bool(host.begun)
         return {
             "standing": kubernetes_kubeadm.MEMBER,
             "steps": [],
-            "changed": there if check else kubernetes_kubeadm.leave(),
+            "changed": has_state if check else kubernetes_kubeadm.leave(),
         }
     alone.check_held([static.KUBELET])
-    ca = Path(given["ca"])
-    standing = kubernetes_kubeadm.standing(
-        host, live=host.joined or not all(kubernetes_kubeadm.unready(server, ca) for server in given["servers"])
+    ca = Path(params["ca"])
+    membership = kubernetes_kubeadm.standing(
+        host, live=host.joined or not all(kubernetes_kubeadm.unready(server, ca) for server in params["servers"])
     )
-    result: dict[str, Any] = {"standing": standing, "asked": not check or ca.exists(), "steps": [], "changed": False}
-    if given["state"] == "present":
-        if standing != kubernetes_kubeadm.MEMBER:
+    result: dict[str, Any] = {"standing": membership, "asked": not check or ca.exists(), "steps": [], "changed": False}
+    if params["state"] == "present":
+        if membership != kubernetes_kubeadm.MEMBER:
             return result
-        if not given["control_plane"]:
-            steps = trust.keep_kubelet(ca.read_text(encoding="utf-8"), given["timeout"], check=check)
+        if not params["control_plane"]:
+            steps = trust.keep_kubelet(ca.read_text(encoding="utf-8"), params["timeout"], check=check)
             return {**result, "steps": steps, "changed": bool(steps)}
-        wish = member.Wish(
-            given["name"], given["address"], given["timeout"], given["renew_days"] * 86400, tuple(given["api_names"])
+        spec = member.Wish(
+            params["name"],
+            params["address"],
+            params["timeout"],
+            params["renew_days"] * 86400,
+            tuple(params["api_names"]),
         )
-        adapter, lock = guard_options.adapter(given["guard"]), guard_options.lock(given["guard"])
-        kubeadm = kubernetes_kubeadm.Kubeadm(given["config"], etcd=static.tag(static.present()["etcd"]))
-        outcome = member.keep(wish, kubeadm, adapter, lock, check=check)
+        adapter, lock = guard_options.adapter(params["guard"]), guard_options.lock(params["guard"])
+        kubeadm = kubernetes_kubeadm.Kubeadm(params["config"], etcd=static.tag(static.present()["etcd"]))
+        outcome = member.keep(spec, kubeadm, adapter, lock, check=check)
         if outcome.halted:
-            module.warn(f"{given['name']}: {outcome.halted}")
+            module.warn(f"{params['name']}: {outcome.halted}")
         if check and any(step.startswith(("replace", "renew")) for step in outcome.steps):
-            guard_options.foresee(module, given["guard"])
-        steps = [*outcome.steps, *units(given, check=check)]
+            guard_options.foresee(module, params["guard"])
+        steps = [*outcome.steps, *units(params, check=check)]
         return {**result, "steps": steps, "changed": bool(steps), "diff": member.shown(outcome)}
-    if standing == kubernetes_kubeadm.MEMBER:
+    if membership == kubernetes_kubeadm.MEMBER:
         return result
     if not check:
-        kubeadm = kubernetes_kubeadm.Kubeadm(given["config"])
-        if given["state"] == "founded":
-            if standing not in (kubernetes_kubeadm.UNFORMED, kubernetes_kubeadm.FOUNDING):
-                raise Failed(f"{given['name']} can't found a cluster: there is one already; run again, and it joins")
+        kubeadm = kubernetes_kubeadm.Kubeadm(params["config"])
+        if params["state"] == "founded":
+            if membership not in (kubernetes_kubeadm.UNFORMED, kubernetes_kubeadm.FOUNDING):
+                raise Failed(f"{params['name']} cannot bootstrap a cluster: one already exists; rerun to join it")
             kubeadm.found()
-        elif given["control_plane"]:
-            wish = member.Wish(given["name"], given["address"], given["timeout"])
-            etcd = guard_options.etcd(given["guard"])
-            member.join(wish, kubeadm, etcd, given["server"])
-            guard.settle(guard_options.adapter(given["guard"]), given["name"], None, given["timeout"])
+        elif params["control_plane"]:
+            spec = member.Wish(params["name"], params["address"], params["timeout"])
+            etcd = guard_options.etcd(params["guard"])
+            member.join(spec, kubeadm, etcd, params["server"])
+            guard.settle(guard_options.adapter(params["guard"]), params["name"], None, params["timeout"])
         else:
             kubernetes_kubeadm.clear()
-            member.check_version(kubeadm.version, given["cluster_version"])
-            kubeadm.join(given["identity"] or {"token": given["token"]}, given["server"], ca)
-        member.registered(given["name"], given["timeout"])
-        units(given, check=False)
-    return {**result, "steps": [given["state"]], "changed": True}
+            member.check_version(kubeadm.version, params["cluster_version"])
+            kubeadm.join(params["identity"] or {"token": params["token"]}, params["server"], ca)
+        member.registered(params["name"], params["timeout"])
+        units(params, check=False)
+    return {**result, "steps": [params["state"]], "changed": True}
 
 
 def main() -> None:
@@ -264,14 +269,14 @@ def main() -> None:
         ],
         supports_check_mode=True,
     )
-    begun = time.monotonic()
+    started_at = time.monotonic()
     try:
         result = act(module)
     except guard.Refused as refusal:
         refusals.fail(module, "kubernetes", refusal)
     except (Failed, OSError, engine.Refused) as error:
         module.fail_json(msg=str(error))
-    result["seconds"] = round(time.monotonic() - begun, 2)
+    result["seconds"] = round(time.monotonic() - started_at, 2)
     module.exit_json(**result)
 
 

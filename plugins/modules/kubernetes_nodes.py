@@ -7,33 +7,33 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: kubernetes_nodes
-short_description: Labels, annotations, taints and serving certificates of the nodes of a Kubernetes cluster
+short_description: Manage the labels, annotations, taints and serving certificates of Kubernetes nodes
 version_added: 0.1.0
 author:
   - Holdfast founders (@holdfast)
 description:
-  - Brings all nodes in one call to what is declared.
-  - What was declared once and is not any more is taken away. What others set, such as the kubelet, a controller or a
-    person, is left alone.
-  - Of a taint the key and the effect tell which one it is.
-  - Approves what kubelets ask for to serve with, when it names nothing but what is declared of the node, and waits
-    until every kubelet that answers has its certificate. What does not fit is left undecided, with a warning.
+  - Reconciles all nodes with their declarations in one task.
+  - Entries that are no longer declared are removed. Entries set by others, such as the kubelet, a controller or a user,
+    are preserved.
+  - A taint is identified by its key and effect.
+  - Approves kubelet serving certificate requests (CSRs) that contain only the node's declared names and addresses, and
+    waits until every reachable kubelet has its certificate. Other CSRs stay pending, with a warning.
 extends_documentation_fragment:
   - holdfast.platform.kubernetes
 attributes:
   check_mode:
     support: full
-    description: Asks the API for a dry run. Where there is no cluster yet, every node would change.
+    description: Uses a server-side dry run. If the cluster does not exist yet, every node is reported as changed.
   diff_mode:
     support: full
-    description: Labels, annotations and taints of every node that changes.
+    description: Shows the labels, annotations and taints of every node that changes.
 options:
   nodes:
-    description: What is declared, by the nodes' names.
+    description: Declared labels, annotations and taints, by node name.
     type: dict
     required: true
   identities:
-    description: Names and addresses of each node, what its certificate may say; without any, none is approved.
+    description: Names and addresses that each node's certificate may contain. If empty, no CSR is approved.
     type: dict
     default: {}
   wait:
@@ -61,17 +61,17 @@ nodes:
   elements: str
   returned: always
 absent:
-  description: The nodes that are declared and not in the cluster.
+  description: Declared nodes that are not in the cluster.
   type: list
   elements: str
   returned: always
 approved:
-  description: The nodes whose requests for a certificate were approved.
+  description: Nodes whose CSRs were approved.
   type: list
   elements: str
   returned: always
 undecided:
-  description: Why requests were not approved, by their names.
+  description: The reason why each pending CSR was not approved, by CSR name.
   type: dict
   returned: always
 """
@@ -100,20 +100,20 @@ def main() -> None:
         },
         supports_check_mode=True,
     )
-    given, check = module.params, module.check_mode
+    params, check = module.params, module.check_mode
     try:
-        wanted = nodes.parse(given["nodes"])
-        if check and not Path(given["kubeconfig"]).is_file():
-            names = sorted(wanted)
+        desired = nodes.parse(params["nodes"])
+        if check and not Path(params["kubeconfig"]).is_file():
+            names = sorted(desired)
             module.exit_json(changed=bool(names), nodes=names, absent=names, approved=[], undecided={})
-        client = Client(read_kubeconfig(given["kubeconfig"]))
+        client = Client(read_kubeconfig(params["kubeconfig"]))
     except Failed as failure:
         module.fail_json(str(failure))
     changed: dict[str, tuple[applyset.Object, applyset.Object]] = {}
     absent, problems = [], []
-    for name, one in wanted.items():
+    for name, spec in desired.items():
         try:
-            before, after = nodes.reconcile(client, name, one, check=check)
+            before, after = nodes.reconcile(client, name, spec, check=check)
         except nodes.Absent:
             absent.append(name)
         except Failed as failure:
@@ -121,18 +121,18 @@ def main() -> None:
         else:
             if before != after:
                 changed[name] = (before, after)
-    settled = serving.Settled([], {}, serving.Look())
+    approval = serving.Settled([], {}, serving.Look())
     try:
-        if given["identities"]:
-            settled = _certificates(module, client)
+        if params["identities"]:
+            approval = _certificates(module, client)
     except Failed as failure:
         problems.append(str(failure))
     result = {
-        "changed": bool(changed or settled.approved),
+        "changed": bool(changed or approval.approved),
         "nodes": sorted(changed),
         "absent": sorted(absent),
-        "approved": settled.approved,
-        "undecided": settled.left,
+        "approved": approval.approved,
+        "undecided": approval.left,
         "diff": [applyset.told(name, *sides) for name, sides in changed.items()],
     }
     if problems:
@@ -141,22 +141,24 @@ def main() -> None:
 
 
 def _certificates(module: AnsibleModule, client: Client) -> serving.Settled:
-    """Approve, wait, and warn of what is left. Raises Failed."""
-    given: dict[str, Any] = module.params
+    """Approve CSRs, wait for the certificates, and warn about remaining problems. Raises Failed."""
+    params: dict[str, Any] = module.params
 
-    def look() -> serving.Look:
-        found = [node for node in client.items("/api/v1/nodes") if node["metadata"]["name"] in given["identities"]]
-        return serving.look(found, client.access.ca)
+    def probe() -> serving.Look:
+        declared_nodes = [
+            node for node in client.items("/api/v1/nodes") if node["metadata"]["name"] in params["identities"]
+        ]
+        return serving.look(declared_nodes, client.access.ca)
 
-    settled = serving.settle(
-        serving.by_client(client), look, given["identities"], given["wait"], check=module.check_mode
+    approval = serving.settle(
+        serving.by_client(client), probe, params["identities"], params["wait"], check=module.check_mode
     )
-    for request, reason in settled.left.items():
-        module.warn(f"the request {request} for a serving certificate stays undecided: {reason}")
+    for request, reason in approval.left.items():
+        module.warn(f"CSR {request} for a serving certificate stays pending: {reason}")
     if not module.check_mode:
-        for name, reason in settled.look.lacking.items():
-            module.warn(f"{name} is not as it should be after {given['wait']} s: {reason}")
-    return settled
+        for name, reason in approval.look.lacking.items():
+            module.warn(f"{name} has no valid serving certificate after {params['wait']} s: {reason}")
+    return approval
 
 
 if __name__ == "__main__":

@@ -7,60 +7,61 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: kubernetes_objects
-short_description: Bring a set of objects to a Kubernetes cluster, and take away what is left over
+short_description: Apply a set of objects to a Kubernetes cluster and prune undeclared ones
 version_added: 0.1.0
 author:
   - Holdfast founders (@holdfast)
 description:
-  - Applies any number of manifests in one call, by server-side apply, and waits until what they describe is ready.
-  - The API judges all of them before the first one is changed. What it would refuse stops the task, with all reasons.
-  - A set is an ApplySet (KEP-3659). Members that are not declared any more are deleted; objects of others are left
-    alone, also copies that bear the set's label, and an object of another set is refused.
-  - A namespace that is not declared any more, and holds objects of others, stays as it is with all that is in it, until
-    O(give_up) names it. So does the definition of a kind of which others have objects, and a volume that somebody
-    claims. The task goes on, and warns.
-  - Namespaces and definitions of kinds go first, admission webhooks last. Deployments wait for up to a minute until
-    nodes are ready, since their pods stay where they are put first.
+  - Applies any number of manifests in one task with server-side apply, and waits until the objects are ready.
+  - The API validates all manifests before anything changes. If it rejects any, the task fails with all the reasons.
+  - A set is an ApplySet (KEP-3659). Members that are no longer declared are deleted. Unmanaged objects are preserved,
+    even if they were copied with the set's label. An object that belongs to another set is refused.
+  - A namespace that is no longer declared but contains unmanaged objects is left unchanged, with all its contents,
+    until it is listed in O(give_up). The same applies to a CustomResourceDefinition (CRD) with unmanaged objects, and
+    to a claimed volume. The task continues with a warning.
+  - Namespaces and CRDs are applied first, and admission webhooks last. Deployments wait up to a minute for nodes to
+    become ready, because pods stay on the node where they are first scheduled.
 extends_documentation_fragment:
   - holdfast.platform.kubernetes
 attributes:
   check_mode:
     support: full
-    description: Asks the API for a dry run. Where there is no cluster yet, everything would be created.
+    description: Uses a server-side dry run. If the cluster does not exist yet, every object is reported as created.
   diff_mode:
     support: full
-    description: Both sides of every object that changes. Values of Secrets are never shown.
+    description: Shows every changed object before and after. Secret values are never shown.
 options:
   name:
-    description: Name of the set; its parent is the ConfigMap of that name.
+    description: Name of the set and of its parent ConfigMap.
     type: str
     required: true
   namespace:
-    description: Namespace of the parent.
+    description: Namespace of the parent ConfigMap.
     type: str
     default: kube-system
   objects:
     description:
-      - Manifests; objects of kind C(List) are taken apart.
-      - C($(KUBERNETES_VERSION)) in them is the version that all API servers of a cluster of kubeadm's have at least,
-        such as V(v1.36.3), whatever the lock file says.
+      - The manifests. Objects of kind C(List) are expanded into their items.
+      - C($(KUBERNETES_VERSION)) in a manifest is replaced with the minimum API server version of a kubeadm cluster,
+        such as V(v1.36.3), regardless of the lock file.
     type: list
     elements: dict
     required: true
   wait:
-    description: Seconds to wait until the objects are ready; V(0) not to.
+    description: Seconds to wait for the objects to become ready. V(0) disables waiting.
     type: int
     default: 300
   give_up:
     description:
-      - What may be lost with all that others have in it, such as V(namespace/shop) or V(definition/widgets.test).
+      - Confirms data loss for these objects, which are deleted with all unmanaged objects in them. Examples are
+        V(namespace/shop) and V(definition/widgets.test).
     type: list
     elements: str
     default: []
 """
 
 EXAMPLES = r"""
-- name: Lay the foundation of the cluster
+- name: Apply the cluster's base objects
   holdfast.platform.kubernetes_objects:
     name: holdfast-base
     objects: "{{ lookup('ansible.builtin.template', 'base.yml.j2') | from_yaml_all }}"
@@ -69,37 +70,37 @@ EXAMPLES = r"""
 
 RETURN = r"""
 created:
-  description: Objects that were not there, as C(Deployment.apps kube-system/coredns).
+  description: Objects that were created, in the form C(Deployment.apps kube-system/coredns).
   type: list
   elements: str
   returned: always
 configured:
-  description: Objects that were another way.
+  description: Existing objects that were updated.
   type: list
   elements: str
   returned: always
 pruned:
-  description: Objects that are not declared any more, and those of others that go with a namespace or a definition.
+  description: Objects that are no longer declared, and unmanaged objects that are deleted with a namespace or CRD.
   type: list
   elements: str
   returned: always
 kept:
-  description: Why namespaces and definitions stay that are not declared any more.
+  description: Reasons why namespaces and CRDs that are no longer declared were kept.
   type: list
   elements: str
   returned: always
 paths:
-  description: Objects that changed, as C(path), with what happened to each, as C(change). Deleted ones come first.
+  description: Changed objects, each with its name in C(path) and the type of change in C(change). Deletions come first.
   type: list
   elements: dict
   returned: always
 waiting:
-  description: Why objects are not ready, looked at once; those that would change are left out.
+  description: Reasons why objects are not ready, from a single check. Objects that would change are excluded.
   type: list
   elements: str
   returned: in check mode
 msg:
-  description: All that is not as it is declared, in one sentence; empty when everything is.
+  description: One-sentence summary of all drift from the declared state. Empty if there is none.
   type: str
   returned: in check mode
 """
@@ -132,57 +133,59 @@ def main() -> None:
             "give_up": {"type": "list", "elements": "str", "default": []},
         },
         supports_check_mode=True,
-        no_log=True,  # in the host's journal
+        no_log=True,  # keeps the arguments out of the host's journal
     )
-    given = module.params
-    # What a verbose run shows of a task; objects may be Secrets.
-    shown = {"invocation": {"module_args": {name: value for name, value in given.items() if name != "objects"}}}
+    params = module.params
+    # The invocation shown in verbose output. It omits the objects, which may be Secrets.
+    invocation = {"invocation": {"module_args": {name: value for name, value in params.items() if name != "objects"}}}
     try:
-        if module.check_mode and not Path(given["kubeconfig"]).is_file():
-            outcome = Outcome(created=[str(applyset.key(one)) for one in applyset.parse(given["objects"])])
-            module.exit_json(msg=_told(outcome, []), **_result(outcome), waiting=[], **shown)
-        client = Client(read_kubeconfig(given["kubeconfig"]))
-        apply, objects = Apply(client, given["name"], given["namespace"]), filled(client, given["objects"])
-        outcome = apply.run(objects, check=module.check_mode, give_up=given["give_up"])
+        if module.check_mode and not Path(params["kubeconfig"]).is_file():
+            outcome = Outcome(created=[str(applyset.key(manifest)) for manifest in applyset.parse(params["objects"])])
+            module.exit_json(msg=_told(outcome, []), **_result(outcome), waiting=[], **invocation)
+        client = Client(read_kubeconfig(params["kubeconfig"]))
+        apply, objects = Apply(client, params["name"], params["namespace"]), filled(client, params["objects"])
+        outcome = apply.run(objects, check=module.check_mode, give_up=params["give_up"])
         for reason in outcome.kept:
             module.warn(reason)
         if module.check_mode:
             changing = {*outcome.created, *outcome.configured}
-            settled = [one for one in applyset.parse(objects) if str(applyset.key(one)) not in changing]
-            waiting = apply.wait(settled, 0)
-            module.exit_json(msg=_told(outcome, waiting), **_result(outcome), waiting=waiting, **shown)
-        if given["wait"]:
-            reasons = apply.wait(objects, given["wait"])
+            unchanged = [
+                manifest for manifest in applyset.parse(objects) if str(applyset.key(manifest)) not in changing
+            ]
+            waiting = apply.wait(unchanged, 0)
+            module.exit_json(msg=_told(outcome, waiting), **_result(outcome), waiting=waiting, **invocation)
+        if params["wait"]:
+            reasons = apply.wait(objects, params["wait"])
             if reasons:
-                told = f"not ready after {given['wait']} s: {'; '.join(reasons)}. Run again to go on."
-                module.fail_json(told, **_result(outcome), **shown)
+                message = f"not ready after {params['wait']} s: {'; '.join(reasons)}. Rerun to continue."
+                module.fail_json(message, **_result(outcome), **invocation)
     except Failed as failure:
-        module.fail_json(str(failure), **shown)
-    module.exit_json(**_result(outcome), **shown)
+        module.fail_json(str(failure), **invocation)
+    module.exit_json(**_result(outcome), **invocation)
 
 
 def filled(client: Client, objects: list[dict[str, object]]) -> list[dict[str, object]]:
-    """The objects with the cluster's version where they ask for it. Raises Failed when it can't be told."""
+    """Substitute the cluster version into the objects. Raises Failed if it is needed but unknown."""
     text = json.dumps(objects)
     if _VERSION not in text:
         return objects
     version = kubeadm.cluster_version(client)
     if not version:
-        raise Failed(f"objects: {_VERSION} stands there, and the cluster has no ConfigMap kubeadm-config that tells it")
-    found: list[dict[str, object]] = json.loads(text.replace(_VERSION, version))
-    return found
+        raise Failed(f"objects: {_VERSION} is used, but the cluster has no kubeadm-config ConfigMap with the version")
+    substituted: list[dict[str, object]] = json.loads(text.replace(_VERSION, version))
+    return substituted
 
 
 def _told(outcome: Outcome, waiting: list[str]) -> str:
-    """All that is not as it is declared; empty when everything is."""
+    """Summarize the drift from the declared state; empty if there is none."""
     parts = {
         "would be created": outcome.created,
         "would be changed": outcome.configured,
         "would be deleted": outcome.pruned,
         "not ready": waiting,
     }
-    found = [f"{what}: {', '.join(names)}" for what, names in parts.items() if names]
-    return "; ".join([*found, *(["no longer declared, and there: see the warning"] if outcome.kept else [])])
+    summaries = [f"{label}: {', '.join(names)}" for label, names in parts.items() if names]
+    return "; ".join([*summaries, *(["no longer declared but still present: see the warning"] if outcome.kept else [])])
 
 
 def _result(outcome: Outcome) -> dict[str, object]:

@@ -7,52 +7,53 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: kubernetes_restore
-short_description: Bring one control plane of a Kubernetes cluster back from a copy
+short_description: Restore one control plane node of a Kubernetes cluster from a backup
 version_added: 0.1.0
 author:
   - Holdfast founders (@holdfast)
 description:
-  - The steps of the verb C(restore), each on all control planes before the next one begins.
-  - V(prepared) fetches the copy, checks it, and makes the member's new data beside the old ones, on the same disk. All
-    that could hinder the next steps is told at once. The running cluster is not touched. A host that lost its control
-    plane gets one with O(config).
-  - V(closed) ends the API server. V(swapped) ends the member of etcd, keeps its old data aside, and starts it with the
-    new ones. Keys that encrypted the copy's Secrets and are not in use any more can be read with from then on.
-  - V(opened) waits for the member, starts the API server, and lets those begin anew who watched the old history.
-  - The revisions go on 1,000,000,000 above those of the copy, so that no client sees an older one than it has seen.
+  - Runs the steps of the C(restore) operation. Each step must finish on all control plane nodes before the next starts.
+  - V(prepared) downloads and verifies the backup, and restores the etcd member's data next to the old data on the same
+    disk. Every problem that could block the later steps is reported at once. The running cluster is not affected. On a
+    host that lost its control plane, a new one is set up from O(config).
+  - V(closed) stops the API server. V(swapped) stops the etcd member, moves its old data aside, and starts it with the
+    restored data. Retired keys that encrypted the backup's Secrets are added as decryption keys.
+  - V(opened) waits for the etcd member, starts the API server, and restarts the components that watched the old
+    history.
+  - Revisions are bumped by 1,000,000,000 from those in the backup, so that no client sees the revision decrease.
 extends_documentation_fragment:
   - holdfast.platform.etcd
 attributes:
   check_mode:
     support: full
-    description: Fetches and checks the copy, and touches nothing else.
+    description: Downloads and verifies the backup, and changes nothing else.
   diff_mode:
     support: none
-    description: Data have no diff.
+    description: The module does not return a diff.
 options:
   state:
-    description: The step.
+    description: The step to run.
     type: str
     choices: [prepared, closed, swapped, opened]
     required: true
   settings:
-    description: File with the backup settings of the service.
+    description: Path of the service's backup settings file.
     type: path
     default: /etc/holdfast/backup/kubernetes/settings.json
   copy:
-    description: The chosen copy, as M(holdfast.platform.restic) returns it.
+    description: The backup to restore, as returned by M(holdfast.platform.restic).
     type: dict
     required: true
   name:
-    description: Name of this control plane.
+    description: Name of this control plane node.
     type: str
     required: true
   members:
-    description: Peer URLs of all members of etcd by name.
+    description: Peer URLs of all etcd members, by name.
     type: dict
     required: true
   token:
-    description: Token of the new cluster of etcd. The old data are kept under the last part of it.
+    description: Token of the new etcd cluster. Its last part is used in the name of the directory with the old data.
     type: str
     required: true
   server:
@@ -60,32 +61,33 @@ options:
     type: str
     required: true
   config:
-    description: kubeadm's documents, as in M(holdfast.platform.kubernetes_member), for a host without a control plane.
+    description:
+      - The kubeadm configuration, as in M(holdfast.platform.kubernetes_member), for a host without a control plane.
     type: str
     default: ""
   timeout:
-    description: Seconds until something has ended, or serves again.
+    description: Seconds to wait for a component to stop or to become ready again.
     type: int
     default: 180
 """
 
 EXAMPLES = r"""
-- name: End the API servers
+- name: Stop the API servers
   holdfast.platform.kubernetes_restore:
     state: closed
 """
 
 RETURN = r"""
 figures:
-  description: What the manifest says of the copy, such as C(revision), C(keys) and C(bytes).
+  description: Statistics from the backup's manifest, such as C(revision), C(keys) and C(bytes).
   type: dict
   returned: with O(state=prepared)
 aside:
-  description: Where the old data are kept.
+  description: Directory where the old data is kept.
   type: str
   returned: with O(state=swapped)
 older_keys:
-  description: Whether the copy's Secrets were encrypted with keys that are not in use any more.
+  description: Whether the backup's Secrets were encrypted with keys that are no longer in use.
   type: bool
   returned: with O(state=swapped)
 """
@@ -113,19 +115,19 @@ from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes impo
 
 
 class Restore:
-    """The steps, with what they share."""
+    """The restore steps and their shared state. Each method is named after a value of the `state` option."""
 
     def __init__(self, module: AnsibleModule) -> None:
-        given = module.params
-        self.given, self.dry = given, module.check_mode
+        params = module.params
+        self.given, self.dry = params, module.check_mode
         host = kubernetes_kubeadm.look()
-        self.lost = bool(given["config"]) and (not host.joined or bool(host.begun))
-        data = kubernetes_kubeadm.data() or (self.lost and kubernetes_kubeadm.declared_data(given["config"]))
+        self.lost = bool(params["config"]) and (not host.joined or bool(host.begun))
+        data = kubernetes_kubeadm.data() or (self.lost and kubernetes_kubeadm.declared_data(params["config"]))
         if not data:
-            raise Failed("nothing was changed: this host has no member of etcd; run the site first")
-        self.plan = etcd_restore.Plan(given["name"], given["members"], given["token"], Path(data))
-        self.settings = restic.load(given["settings"])
-        self.copy = restic.Copy.of(given["copy"])
+            raise Failed("nothing was changed: this host has no etcd member; deploy the site first")
+        self.plan = etcd_restore.Plan(params["name"], params["members"], params["token"], Path(data))
+        self.settings = restic.load(params["settings"])
+        self.copy = restic.Copy.of(params["copy"])
         self.place = self.settings.home / "restore" / self.copy.id
 
     def prepared(self) -> dict[str, Any]:

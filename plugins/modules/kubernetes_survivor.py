@@ -7,26 +7,26 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: kubernetes_survivor
-short_description: Let the last control plane of a Kubernetes cluster that lost its quorum go on alone
+short_description: Recover a Kubernetes cluster from quorum loss on its last control plane node
 version_added: 0.1.0
 author:
   - Holdfast founders (@holdfast)
 description:
-  - Runs on the control plane that is left. Its member of etcd becomes a cluster of one, with the data that it has
-    (etcd, C(--force-new-cluster)). Others join it as they join any cluster.
-  - It is refused, and nothing is changed, while etcd has a leader, or while another member answers.
+  - Runs on the surviving control plane node. Its etcd member becomes a single-member cluster with its current data
+    (etcd, C(--force-new-cluster)). Other nodes then join as usual.
+  - Fails without changing anything while etcd has a leader or another member responds.
 extends_documentation_fragment:
   - holdfast.platform.etcd
 attributes:
   check_mode:
     support: full
-    description: Tells whether it would be refused.
+    description: Reports whether the recovery would be refused.
   diff_mode:
     support: none
-    description: Data have no diff.
+    description: The module does not return a diff.
 options:
   peers:
-    description: URLs at which clients would reach the members of etcd that are lost, by the names of their hosts.
+    description: Client URLs of the lost etcd members, by host name.
     type: dict
     required: true
   server:
@@ -34,13 +34,13 @@ options:
     type: str
     required: true
   timeout:
-    description: Seconds until something has ended, or serves again.
+    description: Seconds to wait for a component to stop or to become ready again.
     type: int
     default: 180
 """
 
 EXAMPLES = r"""
-- name: Let it go on alone
+- name: Recover the cluster from the surviving control plane node
   holdfast.platform.kubernetes_survivor:
     peers: {control-b1: https://10.78.2.11:2379, control-c1: https://10.78.3.11:2379}
     server: https://10.78.1.11:6443
@@ -48,7 +48,7 @@ EXAMPLES = r"""
 
 RETURN = r"""
 revision:
-  description: Revision of etcd's data that the cluster goes on from; 0 in check mode.
+  description: The etcd revision that the cluster resumes from. 0 in check mode.
   type: int
   returned: always
 """
@@ -71,15 +71,15 @@ def main() -> None:
         },
         supports_check_mode=True,
     )
-    given = module.params
-    files = {name: given[name] for name in ("ca", "certificate", "key")}
-    own = Client(given["endpoints"], **files)
+    params = module.params
+    files = {name: params[name] for name in ("ca", "certificate", "key")}
+    own = Client(params["endpoints"], **files)
     try:
-        peers = {name: Client([url], **files) for name, url in given["peers"].items()}
+        peers = {name: Client([url], **files) for name, url in params["peers"].items()}
         with restoring("kubernetes"):
             restore.check_lost(own, peers)
             if not module.check_mode:
-                restore.go_on_alone(own, given["server"], given["timeout"])
+                restore.go_on_alone(own, params["server"], params["timeout"])
         module.exit_json(changed=True, revision=0 if module.check_mode else own.status().revision)
     except (Failed, OSError) as failure:
         module.fail_json(msg=str(failure))

@@ -7,27 +7,28 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: kubernetes_token
-short_description: A bootstrap token with which nodes join a Kubernetes cluster in the next minutes
+short_description: Create a short-lived bootstrap token for joining a Kubernetes cluster
 version_added: 0.1.0
 author:
   - Holdfast founders (@holdfast)
 description:
-  - Runs on a control plane. The token is good for joining and for nothing else, and for a quarter of an hour.
-  - Who has it joins under any name that no living node has. M(holdfast.platform.kubernetes_identity) lets one node in.
-  - Its value is in the result, so the task needs C(no_log).
+  - Runs on a control plane node. The token is valid for 15 minutes, and only for joining.
+  - Anyone with the token can join under any name that no active node uses. To admit only a specific node, use
+    M(holdfast.platform.kubernetes_identity).
+  - The result contains the token, so set C(no_log) on the task.
 extends_documentation_fragment:
   - holdfast.platform.kubernetes
 attributes:
   check_mode:
     support: full
-    description: Makes no token; the value is empty.
+    description: Creates no token and returns an empty value.
   diff_mode:
     support: none
-    description: A token has no diff.
+    description: The module does not return a diff.
 """
 
 EXAMPLES = r"""
-- name: Let nodes join
+- name: Create a bootstrap token
   holdfast.platform.kubernetes_token:
   register: token
   no_log: true
@@ -35,11 +36,11 @@ EXAMPLES = r"""
 
 RETURN = r"""
 token:
-  description: The token. Secret.
+  description: The bootstrap token. Sensitive.
   type: str
   returned: success
 version:
-  description: Version of Kubernetes that a node has to have to join, such as v1.36.3.
+  description: Kubernetes version that a node must have to join, such as v1.36.3.
   type: str
   returned: success
 """
@@ -56,16 +57,16 @@ from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes.clie
     read_kubeconfig,
 )
 
-#: Minutes for which a token lets nodes join.
+#: Token lifetime in minutes.
 LIFE = 15
 
 
 def mint(client: Client, now: datetime) -> str:
-    """Make a token with which nodes may join in the next minutes."""
-    identity, secret = kubeadm.bootstrap_token()
+    """Create a short-lived bootstrap token and return it."""
+    token_id, secret = kubeadm.bootstrap_token()
     expires = (now + timedelta(minutes=LIFE)).strftime("%Y-%m-%dT%H:%M:%SZ")
-    client.request("POST", "/api/v1/namespaces/kube-system/secrets", kubeadm.token_secret(identity, secret, expires))
-    return f"{identity}.{secret}"
+    client.request("POST", "/api/v1/namespaces/kube-system/secrets", kubeadm.token_secret(token_id, secret, expires))
+    return f"{token_id}.{secret}"
 
 
 def main() -> None:

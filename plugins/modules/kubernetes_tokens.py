@@ -7,44 +7,44 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: kubernetes_tokens
-short_description: Have the tokens of Kubernetes' service accounts signed by another key
+short_description: Reissue Kubernetes service account tokens with a new signing key
 version_added: 0.1.0
 author:
   - Holdfast founders (@holdfast)
 description:
-  - For the rotation of the key that signs them, once all API servers sign with the new one.
-  - With O(state=asked) the kubelet of this node is started anew when pods have tokens that one of O(old) signed. Pods
-    go on.
-  - With O(state=renewed) it waits until no pod of this node has such a token, and programs have read their new ones.
-  - With O(state=reissued), on a control plane, tokens that lie in Secrets are made anew.
+  - Used during a rotation of the service account signing key, once all API servers sign with the new key.
+  - With O(state=asked), restarts this node's kubelet if any pod has a token signed by a key in O(old). Pods keep
+    running.
+  - With O(state=renewed), waits until no pod on this node has such a token and applications have read their new tokens.
+  - With O(state=reissued), reissues the tokens stored in Secrets. Run this step on a control plane node.
 extends_documentation_fragment:
   - holdfast.platform.kubernetes
 attributes:
   check_mode:
     support: full
-    description: Says whether something is due.
+    description: Reports whether any token needs to be replaced.
   diff_mode:
     support: none
-    description: Tokens are secrets.
+    description: Tokens are sensitive and never shown.
 options:
   state:
-    description: The step.
+    description: The step to run.
     type: str
     choices: [asked, renewed, reissued]
     required: true
   old:
-    description: Public keys that leave, PEM each.
+    description: Public keys that are being retired, each in PEM format.
     type: list
     elements: str
     required: true
   timeout:
-    description: Seconds until all tokens have to be new.
+    description: Seconds to wait until all tokens are replaced.
     type: int
     default: 420
 """
 
 EXAMPLES = r"""
-- name: Let kubelets fetch new tokens
+- name: Restart kubelets to fetch new tokens
   holdfast.platform.kubernetes_tokens:
     state: asked
     old: ["{{ old_public_key }}"]
@@ -52,7 +52,7 @@ EXAMPLES = r"""
 
 RETURN = r"""
 secrets:
-  description: Secrets whose token was made anew, or would be.
+  description: Secrets whose token was (or would be) reissued.
   type: list
   elements: str
   returned: with O(state=reissued)
@@ -79,17 +79,17 @@ def main() -> None:
         },
         supports_check_mode=True,
     )
-    given, check = module.params, module.check_mode
+    params, check = module.params, module.check_mode
     try:
-        old = [tokens.identity(key) for key in given["old"]]
-        if given["state"] == "reissued":
-            client = Client(read_kubeconfig(given["kubeconfig"]))
-            secrets = tokens.reissue(client, old, given["timeout"], check=check)
+        old = [tokens.identity(key) for key in params["old"]]
+        if params["state"] == "reissued":
+            client = Client(read_kubeconfig(params["kubeconfig"]))
+            secrets = tokens.reissue(client, old, params["timeout"], check=check)
             module.exit_json(changed=bool(secrets), secrets=secrets)
-        if given["state"] == "asked":
+        if params["state"] == "asked":
             module.exit_json(changed=tokens.ask(old, check=check))
         if not check:
-            tokens.wait(old, given["timeout"])
+            tokens.wait(old, params["timeout"])
     except (Failed, OSError) as failure:
         module.fail_json(msg=str(failure))
     module.exit_json(changed=False)

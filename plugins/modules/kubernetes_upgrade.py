@@ -7,46 +7,46 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: kubernetes_upgrade
-short_description: Bring a Kubernetes cluster to another version, step by step
+short_description: Run the steps of a Kubernetes cluster upgrade
 version_added: 0.1.0
 author:
   - Holdfast founders (@holdfast)
 description:
-  - With O(state=judged) a control plane asks the cluster for its versions. The call fails, with all reasons, when the
-    cluster may not go to O(version), and tells what is due.
-  - With O(state=control_plane) the static pods of this control plane are brought to O(version), one control plane at a
-    time under O(guard). The programs of O(version) have to be there. They need not be in use.
-  - With O(state=cluster) what kubeadm keeps in the cluster is brought to O(version), once all API servers have it.
-  - With O(state=node) the kubelet of this node, drained before, is started anew with the programs in use, and has to
-    become ready. On a control plane that takes O(guard), because static pods may be started anew with it.
-  - Each step does nothing where it was done, so what was cut off goes on when all of them are run again.
+  - With O(state=judged), a control plane node reads the cluster's versions and reports what needs an upgrade. If the
+    cluster cannot be upgraded to O(version), the module fails with all the reasons.
+  - With O(state=control_plane), upgrades this node's static pods to O(version), one control plane node at a time under
+    O(guard). The binaries of O(version) must be on the host, but need not be active.
+  - With O(state=cluster), upgrades kubeadm's in-cluster configuration to O(version), once all API servers run it.
+  - With O(state=node), restarts the kubelet of this previously drained node with the active binaries, and waits until
+    the node is ready. A control plane node needs O(guard), because its static pods may restart too.
+  - Each step is idempotent, so rerunning all steps resumes an interrupted upgrade.
 extends_documentation_fragment:
   - holdfast.platform.guard
 attributes:
   check_mode:
     support: full
-    description: Says what is due, and warns when the guard would refuse it as things are.
+    description: Reports what needs an upgrade, and warns if the guard would currently refuse it.
   diff_mode:
     support: full
-    description: Manifests of static pods.
+    description: Shows static pod manifests.
 options:
   state:
-    description: The step.
+    description: The step to run.
     type: str
     choices: [judged, control_plane, cluster, node]
     required: true
   version:
-    description: Where the cluster goes, such as V(v1.36.3).
+    description: Target version, such as V(v1.36.3).
     type: str
     required: true
   name:
     description: Name of the node, for O(state=control_plane) and O(state=node).
     type: str
   address:
-    description: Its own address, for O(state=control_plane).
+    description: Address of the node, for O(state=control_plane).
     type: str
   config:
-    description: kubeadm's documents, for O(state=control_plane) and O(state=cluster).
+    description: The kubeadm configuration as YAML, for O(state=control_plane) and O(state=cluster).
     type: str
   servers:
     description: Base URLs of all API servers, for O(state=judged).
@@ -54,7 +54,7 @@ options:
     elements: str
     default: []
   timeout:
-    description: Seconds until a static pod, or the node, has to be ready again.
+    description: Seconds to wait for a static pod or the node to become ready again.
     type: int
     default: 300
 seealso:
@@ -62,7 +62,7 @@ seealso:
 """
 
 EXAMPLES = r"""
-- name: Judge the versions
+- name: Check the upgrade path
   holdfast.platform.kubernetes_upgrade:
     state: judged
     version: v1.36.3
@@ -72,21 +72,21 @@ EXAMPLES = r"""
 
 RETURN = r"""
 control_planes:
-  description: API servers that have another version.
+  description: API servers that are not at the target version.
   type: list
   elements: str
   returned: with O(state=judged)
 nodes:
-  description: Nodes whose kubelet has another version, or that an upgrade left drained.
+  description: Nodes whose kubelet is not at the target version, or that an upgrade left drained.
   type: list
   elements: str
   returned: with O(state=judged)
 due:
-  description: Whether anything has another version.
+  description: Whether any component needs an upgrade.
   type: bool
   returned: with O(state=judged)
 steps:
-  description: What was done to the control plane, or would be.
+  description: Steps that were (or would be) performed on the control plane node.
   type: list
   elements: str
   returned: with O(state=control_plane)
@@ -111,43 +111,43 @@ from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes impo
 
 
 def judged(module: AnsibleModule) -> dict[str, Any]:
-    """Say what is due, or why it may not be."""
+    """Report what needs an upgrade, or fail with the reasons that block it."""
     target = module.params["version"]
-    look = upgrade.look(member.api(), module.params["servers"])
-    reasons = version.judge(target, look)
+    versions = upgrade.look(member.api(), module.params["servers"])
+    reasons = version.judge(target, versions)
     if reasons:
-        module.fail_json(msg=f"Kubernetes can't be brought to {target}: {'; '.join(reasons)}", reasons=reasons)
-    gone = version.gone(look, target)
-    if gone:
-        module.warn(f"somebody has used what Kubernetes {target} no longer serves: {', '.join(gone)}")
+        module.fail_json(msg=f"Kubernetes cannot be upgraded to {target}: {'; '.join(reasons)}", reasons=reasons)
+    removed_apis = version.gone(versions, target)
+    if removed_apis:
+        module.warn(f"clients have used APIs that Kubernetes {target} no longer serves: {', '.join(removed_apis)}")
     return {
         "changed": False,
-        "due": bool(look.servers_due(target) or look.nodes_due(target) or look.cluster != target),
-        "control_planes": look.servers_due(target),
-        "nodes": look.nodes_due(target),
+        "due": bool(versions.servers_due(target) or versions.nodes_due(target) or versions.cluster != target),
+        "control_planes": versions.servers_due(target),
+        "nodes": versions.nodes_due(target),
     }
 
 
 def kubeadm(module: AnsibleModule) -> kubernetes_kubeadm.Kubeadm:
-    """kubeadm of the version."""
+    """Return a runner for the target version's kubeadm."""
     return kubernetes_kubeadm.Kubeadm(module.params["config"], program=upgrade.program(module.params["version"]))
 
 
 def control_plane(module: AnsibleModule) -> dict[str, Any]:
-    """Bring the static pods of this host to the version."""
-    given, outcome = module.params, member.Outcome([], [])
-    if module.check_mode:  # the programs are not here
-        guard_options.foresee(module, given["guard"])
-        return {"changed": True, "steps": [f"bring the static pods to {given['version']}"]}
-    wish = member.Wish(given["name"], given["address"], given["timeout"])
-    adapter, lock = guard_options.adapter(given["guard"]), guard_options.lock(given["guard"])
-    pods = static.Pods(member.api(), wish.name)
-    member.replace(wish, kubeadm(module), pods, adapter, lock, outcome=outcome, check=False)
+    """Upgrade this host's static pods to the target version."""
+    params, outcome = module.params, member.Outcome([], [])
+    if module.check_mode:  # the new binaries have not been downloaded
+        guard_options.foresee(module, params["guard"])
+        return {"changed": True, "steps": [f"bring the static pods to {params['version']}"]}
+    spec = member.Wish(params["name"], params["address"], params["timeout"])
+    adapter, lock = guard_options.adapter(params["guard"]), guard_options.lock(params["guard"])
+    pods = static.Pods(member.api(), spec.name)
+    member.replace(spec, kubeadm(module), pods, adapter, lock, outcome=outcome, check=False)
     return {"changed": bool(outcome.steps), "steps": outcome.steps, "diff": member.shown(outcome)}
 
 
 def cluster(module: AnsibleModule) -> dict[str, Any]:
-    """Bring what kubeadm keeps in the cluster to the version."""
+    """Upgrade kubeadm's in-cluster configuration to the target version."""
     client = member.api()
     if kubernetes_kubeadm.cluster_version(client) == module.params["version"]:
         return {"changed": False}
@@ -157,14 +157,14 @@ def cluster(module: AnsibleModule) -> dict[str, Any]:
 
 
 def node(module: AnsibleModule) -> dict[str, Any]:
-    """Bring this node's kubelet to the version."""
-    given, guard, guarded = module.params, module.params["guard"], None
+    """Upgrade this node's kubelet to the target version."""
+    params, guard, guarded = module.params, module.params["guard"], None
     if guard:
         guarded = guard_options.adapter(guard), guard_options.lock(guard)
-    due = upgrade.node(given["name"], given["version"], given["timeout"], guarded, check=module.check_mode)
-    if due and guard and module.check_mode:
+    needed = upgrade.node(params["name"], params["version"], params["timeout"], guarded, check=module.check_mode)
+    if needed and guard and module.check_mode:
         guard_options.foresee(module, guard)
-    return {"changed": due}
+    return {"changed": needed}
 
 
 STATES = {"judged": judged, "control_plane": control_plane, "cluster": cluster, "node": node}

@@ -1,9 +1,9 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""An authority of a cluster gives way to another one: who takes its certificates, and whose programs have heard of it.
+"""CA rotation: check which CAs the control plane accepts, and roll out the CA bundle to workloads.
 
-The order is that of kubernetes.io, "Manual Rotation of CA Certificates".
+The order of steps follows kubernetes.io, "Manual Rotation of CA Certificates".
 """
 
 from __future__ import annotations
@@ -22,14 +22,14 @@ from ansible_collections.holdfast.platform.plugins.module_utils._host.wait impor
 from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes import applyset, trust
 from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes.client import MERGE, Client, Object
 
-#: Where the controller manager publishes whom pods may trust, in every namespace.
+#: The ConfigMap in every namespace in which the controller manager publishes the CA bundle for pods.
 ROOTS = "kube-root-ca.crt"
-#: On the pods of a workload: for which authorities they were started anew.
+#: Pod template annotation: a digest of the CA bundle that the workload was last restarted for.
 KNOWN = "platform.holdfast/authorities"
 
 _WORKLOADS = {"Deployment": "deployments", "DaemonSet": "daemonsets", "StatefulSet": "statefulsets"}
 
-#: Of a client's certificate (OpenSSL, req(1)); the name is the one that the API server takes from its own front.
+#: Configuration for a client certificate (OpenSSL, req(1)). The subject is the one required of the front proxy.
 _LEAF = """
 [req]
 distinguished_name = name
@@ -43,77 +43,83 @@ _SUBJECT = "/CN=front-proxy-client"
 
 
 def publish(client: Client, authorities: str, seconds: float, *, check: bool) -> tuple[list[str], list[str]]:
-    """See to it that all pods trust these authorities (PEM): their files have them, programs were started anew.
+    """Wait until this CA bundle (PEM) is published to all pods, then restart the workloads that mount it.
 
-    Clients older than client-go 1.36 read the file once. Returns the workloads that were started anew, or would be, and
-    pods that nobody starts anew. Run again, it goes on. Raises Failed.
+    Clients older than client-go 1.36 read the file only once. Returns the workloads that were (or would be) restarted,
+    and the pods that no controller restarts. Resumes when rerun. Raises Failed.
     """
     reason = "" if check else until(lambda: _unpublished(client, authorities), seconds, 1)
     if reason:
-        raise Failed(f"after {seconds:g} s {reason}; does the controller manager run?")
-    sets = {one["metadata"]["uid"]: one for one in client.items("/apis/apps/v1/replicasets")}
-    workloads, alone = holders(client.items("/api/v1/pods"), sets)
+        raise Failed(f"after {seconds:g} s, {reason}; is the controller manager running?")
+    replica_sets = {
+        replica_set["metadata"]["uid"]: replica_set for replica_set in client.items("/apis/apps/v1/replicasets")
+    }
+    workloads, unmanaged = holders(client.items("/api/v1/pods"), replica_sets)
     digest = hashlib.sha256("".join(sorted(trust.blocks(authorities))).encode()).hexdigest()[:16]
-    found = {name: client.get(_path(*name)) for name in workloads}
-    paths = {name: _path(*name) for name, live in found.items() if live}  # the others go, and their pods with them
-    due = [name for name in paths if _known(found[name]) != digest]
+    live_workloads = {name: client.get(_path(*name)) for name in workloads}
+    paths = {
+        name: _path(*name) for name, live in live_workloads.items() if live
+    }  # the rest were deleted; their pods follow
+    outdated = [name for name in paths if _known(live_workloads[name]) != digest]
     if not check:
-        for name in due:
+        for name in outdated:
             template = {"metadata": {"annotations": {KNOWN: digest}}}
             client.request("PATCH", paths[name], {"spec": {"template": template}}, MERGE)
-        away = applyset.down(client.items("/api/v1/nodes"))
-        late = until(lambda: [_late(client, name, away) for name in paths if _late(client, name, away)], seconds, 2)
-        if late:
-            raise Failed(f"started anew, and not ready after {seconds:g} s: {'; '.join(late)}")
-    return ["/".join(name) for name in due], alone
+        nodes_down = applyset.down(client.items("/api/v1/nodes"))
+        unready = until(
+            lambda: [_late(client, name, nodes_down) for name in paths if _late(client, name, nodes_down)], seconds, 2
+        )
+        if unready:
+            raise Failed(f"restarted workloads are not ready after {seconds:g} s: {'; '.join(unready)}")
+    return ["/".join(name) for name in outdated], unmanaged
 
 
 def _unpublished(client: Client, authorities: str) -> str:
     query = {"fieldSelector": f"metadata.name={ROOTS}"}
-    behind = [
-        one["metadata"]["namespace"]
-        for one in client.items("/api/v1/configmaps", **query)
-        if not trust.alike(one.get("data", {}).get("ca.crt", ""), authorities)
+    outdated = [
+        configmap["metadata"]["namespace"]
+        for configmap in client.items("/api/v1/configmaps", **query)
+        if not trust.alike(configmap.get("data", {}).get("ca.crt", ""), authorities)
     ]
-    return f"pods are told of other authorities in {', '.join(sorted(behind))}" if behind else ""
+    return f"the CA bundle for pods is outdated in {', '.join(sorted(outdated))}" if outdated else ""
 
 
 def holders(
     pods: Iterable[Mapping[str, Any]], sets: Mapping[str, Mapping[str, Any]]
 ) -> tuple[list[tuple[str, str, str]], list[str]]:
-    """The workloads (kind, namespace, name) whose pods have the cluster's authorities, and pods that have none.
+    """Return the workloads (kind, namespace, name) whose pods mount the CA bundle, and such pods without a workload.
 
-    sets: ReplicaSets by UID. What ends by itself, such as a job's pod, is in neither list. Other API groups have kinds
-    of the same names, which only their own programs start anew.
+    sets: ReplicaSets by UID. Pods that run to completion, such as a Job's, are in neither list. Other API groups have
+    kinds with the same names, which only their own controllers can restart.
     """
-    workloads, alone = set(), []
+    workloads, unmanaged = set(), []
     for pod in pods:
         if not _told(pod) or (pod.get("status") or {}).get("phase") in ("Succeeded", "Failed"):
             continue
-        about = pod["metadata"]
+        metadata = pod["metadata"]
         owner = _owner(pod)
         if owner.get("uid") in sets:
             owner = _owner(sets[owner["uid"]])
         group, kind = str(owner.get("apiVersion", "")).rpartition("/")[0], str(owner.get("kind", ""))
         if group == "apps" and kind in _WORKLOADS:
-            workloads.add((kind, str(about["namespace"]), str(owner["name"])))
+            workloads.add((kind, str(metadata["namespace"]), str(owner["name"])))
         elif (group, kind) != ("batch", "Job"):
-            alone.append(f"{about['namespace']}/{about['name']}")
-    return sorted(workloads), sorted(alone)
+            unmanaged.append(f"{metadata['namespace']}/{metadata['name']}")
+    return sorted(workloads), sorted(unmanaged)
 
 
 def _told(pod: Mapping[str, Any]) -> bool:
-    """Whether a pod has the file of whom it may trust."""
+    """Return whether a pod mounts the CA bundle."""
     for volume in pod["spec"].get("volumes", ()):
         sources = [volume, *(volume.get("projected") or {}).get("sources", ())]
-        if any((one.get("configMap") or {}).get("name") == ROOTS for one in sources):
+        if any((source.get("configMap") or {}).get("name") == ROOTS for source in sources):
             return True
     return False
 
 
-def _owner(thing: Mapping[str, Any]) -> Mapping[str, Any]:
-    owners = thing["metadata"].get("ownerReferences", ())
-    return next((one for one in owners if one.get("controller")), {})
+def _owner(obj: Mapping[str, Any]) -> Mapping[str, Any]:
+    owners = obj["metadata"].get("ownerReferences", ())
+    return next((owner for owner in owners if owner.get("controller")), {})
 
 
 def _path(kind: str, namespace: str, name: str) -> str:
@@ -121,25 +127,25 @@ def _path(kind: str, namespace: str, name: str) -> str:
 
 
 def _known(workload: Object | None) -> str:
-    about = (workload or {}).get("spec", {}).get("template", {}).get("metadata") or {}
-    return str((about.get("annotations") or {}).get(KNOWN, ""))
+    metadata = (workload or {}).get("spec", {}).get("template", {}).get("metadata") or {}
+    return str((metadata.get("annotations") or {}).get(KNOWN, ""))
 
 
-def _late(client: Client, name: tuple[str, str, str], away: int) -> str:
+def _late(client: Client, name: tuple[str, str, str], nodes_down: int) -> str:
     live = client.get(_path(*name))
-    reason = applyset.waiting({"apiVersion": "apps/v1", "kind": name[0], **live}, away) if live else ""
+    reason = applyset.waiting({"apiVersion": "apps/v1", "kind": name[0], **live}, nodes_down) if live else ""
     return f"{'/'.join(name)}: {reason}" if reason else ""
 
 
 def judged(authorities: Mapping[str, str], address: str, port: int, seconds: float, *, trusted: bool) -> list[str]:
-    """What this control plane does not take, or still takes, of certificates that these authorities sign.
+    """Return a problem for each CA that this control plane node wrongly rejects or, if not `trusted`, still accepts.
 
-    authorities: private key and certificate in PEM, by the names of their secrets: ca, etcd_ca, front_proxy_ca. Each
-    signs a client's certificate here for the purpose.
+    authorities: private key and certificate in PEM, by secret name: ca, etcd_ca, front_proxy_ca. Each one signs a
+    temporary client certificate for the check.
     """
     api = ssl.create_default_context(cadata=trust.CA.read_text(encoding="utf-8"))
 
-    def takes(name: str, pair: Path) -> bool:
+    def accepts(name: str, pair: Path) -> bool:
         if name == "etcd_ca":
             return not certificate_trust.handshake(certificate_trust.Port("etcd", address, 2379), pair)
         api.load_cert_chain(pair)
@@ -147,23 +153,26 @@ def judged(authorities: Mapping[str, str], address: str, port: int, seconds: flo
         connection.request("GET", "/api", headers={"X-Remote-User": "holdfast"} if name == "front_proxy_ca" else {})
         return connection.getresponse().status != http.client.UNAUTHORIZED
 
-    def look() -> list[str]:
-        wrong = [name for name, pair in pairs.items() if takes(name, pair) != trusted]
-        return [f"certificates of kubernetes/{name} are {'refused' if trusted else 'still taken'}" for name in wrong]
+    def poll() -> list[str]:
+        wrong = [name for name, pair in pairs.items() if accepts(name, pair) != trusted]
+        return [
+            f"certificates signed by kubernetes/{name} are {'refused' if trusted else 'still accepted'}"
+            for name in wrong
+        ]
 
     with tempfile.TemporaryDirectory(prefix="holdfast-authorities-") as directory:
         pairs = {name: _leaf(text, Path(directory), name) for name, text in authorities.items()}
-        return until(look, seconds, 2)
+        return until(poll, seconds, 2)
 
 
 def _leaf(authority: str, directory: Path, name: str) -> Path:
-    """A client's certificate, for a day, with its key in the same file."""
+    """Issue a one-day client certificate and return the file that holds it and its key."""
     signer, pair = directory / f"{name}.signer", directory / f"{name}.pem"
     signer.touch(mode=0o600)
     signer.write_text(authority, encoding="utf-8")
     key = ["-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:P-256", "-nodes", "-keyout", str(pair)]
-    by = ["-x509", "-days", "1", "-CA", str(signer), "-CAkey", str(signer)]
-    made = run(["openssl", "req", "-config", "/dev/stdin", "-subj", _SUBJECT, *key, *by], stdin=_LEAF).out
+    signing = ["-x509", "-days", "1", "-CA", str(signer), "-CAkey", str(signer)]
+    certificate = run(["openssl", "req", "-config", "/dev/stdin", "-subj", _SUBJECT, *key, *signing], stdin=_LEAF).out
     with pair.open("a", encoding="utf-8") as file:
-        file.write(made)
+        file.write(certificate)
     return pair

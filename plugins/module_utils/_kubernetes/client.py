@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A client of the Kubernetes API: TLS from a kubeconfig, a connection for each thread, errors that tell the reason."""
+"""A Kubernetes API client with TLS from a kubeconfig, one connection per thread, and descriptive errors."""
 
 from __future__ import annotations
 
@@ -24,35 +24,35 @@ from ansible_collections.holdfast.platform.plugins.module_utils._host.run import
 Object = dict[str, Any]
 
 JSON = "application/json"
-#: Server-side apply takes YAML by its name, and JSON is YAML (kubernetes.io, Server-Side Apply, "Serialization").
+#: Server-side apply needs a YAML content type, and JSON is YAML (kubernetes.io, Server-Side Apply, "Serialization").
 APPLY = "application/apply-patch+yaml"
 MERGE = "application/merge-patch+json"
 
-#: Seconds that a server which is overloaded, or starting, is asked again.
+#: Seconds to keep retrying a server that is overloaded or starting.
 PATIENCE = 30.0
 _BUSY = (429, 503)
 
 
-#: What modules are told of it, as the fragment `kubernetes` documents it.
+#: The module options that the `kubernetes` doc fragment describes.
 ARGUMENTS: dict[str, Any] = {"kubeconfig": {"type": "path", "default": "/etc/kubernetes/admin.conf"}}
 
 
 class Unreachable(Failed):
-    """No API server answers."""
+    """No API server responds."""
 
 
 class Refused(Failed):
-    """The API server said no. status: of HTTP; reason: the API's own word for it, such as NotFound."""
+    """The API server rejected a request. status: the HTTP status; reason: the API's reason, such as NotFound."""
 
     def __init__(self, text: str, status: int, reason: str = "") -> None:
-        """Keep what the server said."""
+        """Store the server's message, status and reason."""
         super().__init__(text)
         self.status, self.reason = status, reason
 
 
 @dataclass(frozen=True)
 class Access:
-    """Where the API is and how one proves who one is; certificates and keys in PEM."""
+    """The API server's URL and the credentials for it; certificates and keys are PEM."""
 
     server: str
     ca: str
@@ -63,7 +63,7 @@ class Access:
 
 @dataclass(frozen=True)
 class Resource:
-    """How the API serves a kind: /api/v1/... or /apis/<group>/<version>/..."""
+    """The API resource that serves a kind, under /api/v1/... or /apis/<group>/<version>/..."""
 
     api_version: str
     kind: str
@@ -72,11 +72,11 @@ class Resource:
 
     @property
     def group(self) -> str:
-        """The API group, empty for the core's."""
+        """The API group; empty for the core group."""
         return self.api_version.rpartition("/")[0]
 
     def path(self, namespace: str = "", name: str = "") -> str:
-        """The path of one object, of all of a namespace, or of all."""
+        """Return the path of one object, of the collection in a namespace, or of the cluster-wide collection."""
         parts = [_root(self.api_version)]
         if self.namespaced and namespace:
             parts += ["namespaces", namespace]
@@ -88,7 +88,7 @@ def _root(api_version: str) -> str:
 
 
 def parse_kubeconfig(document: Mapping[str, Any], where: str) -> Access:
-    """What `kubectl config view --raw --minify --flatten -o json` printed. Raises Failed that names what is missing."""
+    """Parse the output of `kubectl config view --raw --minify --flatten -o json`. Raises Failed for a missing key."""
     try:
         cluster, user = document["clusters"][0]["cluster"], document["users"][0]["user"]
         access = Access(
@@ -99,9 +99,9 @@ def parse_kubeconfig(document: Mapping[str, Any], where: str) -> Access:
             user.get("token", ""),
         )
     except (LookupError, TypeError) as error:
-        raise Failed(f"{where}: the current context has no {error}; name a kubeconfig such as kubeadm writes") from None
+        raise Failed(f"{where}: the current context has no {error}; use a kubeconfig like kubeadm's") from None
     if not access.server.startswith("https://"):
-        raise Failed(f"{where}: the server '{access.server}' has to begin with https://")
+        raise Failed(f"{where}: the server '{access.server}' must start with https://")
     return access
 
 
@@ -110,15 +110,15 @@ def _text(data: str) -> str:
 
 
 def read_kubeconfig(path: str) -> Access:
-    """The access that a kubeconfig gives. Raises Failed."""
+    """Return the server and credentials from a kubeconfig file. Raises Failed."""
     if not Path(path).is_file():
-        raise Failed(f"{path}: is not there; on a control plane kubeadm writes it")
-    shown = run(["kubectl", "config", "view", "--raw", "--minify", "--flatten", "-o", "json", "--kubeconfig", path])
-    return parse_kubeconfig(json.loads(shown.out), path)
+        raise Failed(f"{path}: does not exist; kubeadm writes it on control plane nodes")
+    output = run(["kubectl", "config", "view", "--raw", "--minify", "--flatten", "-o", "json", "--kubeconfig", path])
+    return parse_kubeconfig(json.loads(output.out), path)
 
 
 class Client:
-    """Talks to one API server, from as many threads as one likes; each has a connection of its own."""
+    """A thread-safe client for one API server; each thread has its own connection."""
 
     def __init__(
         self,
@@ -127,7 +127,7 @@ class Client:
         sleep: Callable[[float], None] = time.sleep,
         patience: float = PATIENCE,
     ) -> None:
-        """timeout: seconds for one answer; patience: seconds for which one tries. Nothing is opened yet."""
+        """Set up the client without connecting. timeout: seconds per response; patience: seconds to keep retrying."""
         self.access, self.timeout, self._sleep, self.patience = access, timeout, sleep, patience
         url = urllib.parse.urlsplit(access.server)
         self._host, self._port = url.hostname or "", url.port or 443
@@ -137,7 +137,7 @@ class Client:
         self._served: dict[str, dict[str, Resource]] = {}
 
     def resource(self, api_version: str, kind: str, *, fresh: bool = False) -> Resource | None:
-        """How a kind is served; None when it is not. fresh: ask again, a definition may have come meanwhile."""
+        """Return the resource for a kind, or None if it is not served. fresh: rediscover, in case a CRD was added."""
         with self._lock:
             if fresh or api_version not in self._served:
                 self._served[api_version] = self._discover(api_version)
@@ -146,78 +146,80 @@ class Client:
     def _discover(self, api_version: str) -> dict[str, Resource]:
         try:
             listed = self.request("GET", _root(api_version))["resources"]
-        except Refused as refusal:
-            if refusal.status == http.client.NOT_FOUND:
+        except Refused as error:
+            if error.status == http.client.NOT_FOUND:
                 return {}
             raise
         return {
-            one["kind"]: Resource(api_version, one["kind"], one["name"], bool(one["namespaced"]))
-            for one in listed
-            if "/" not in one["name"]
+            entry["kind"]: Resource(api_version, entry["kind"], entry["name"], bool(entry["namespaced"]))
+            for entry in listed
+            if "/" not in entry["name"]
         }
 
     def get(self, path: str) -> Object | None:
-        """An object; None when there is none."""
+        """Return an object, or None if it does not exist."""
         try:
             return self.request("GET", path)
-        except Refused as refusal:
-            if refusal.status == http.client.NOT_FOUND:
+        except Refused as error:
+            if error.status == http.client.NOT_FOUND:
                 return None
             raise
 
     def items(self, path: str, **query: str) -> Iterator[Object]:
-        """The objects of a list, in pages of 500. They lack apiVersion and kind, as lists of the API do."""
-        following = ""
+        """Yield the items of a list, in pages of 500. As in all API lists, items lack apiVersion and kind."""
+        next_token = ""
         while True:
-            page = self.request("GET", path, **query, limit="500", **({"continue": following} if following else {}))
+            page = self.request("GET", path, **query, limit="500", **({"continue": next_token} if next_token else {}))
             yield from page["items"]
-            following = page["metadata"].get("continue", "")
-            if not following:
+            next_token = page["metadata"].get("continue", "")
+            if not next_token:
                 return
 
     def request(
         self, method: str, path: str, body: object | None = None, content_type: str = JSON, **query: str
     ) -> Object:
-        """The decoded answer. A server that is busy, or a connection that broke, is tried again for a while.
+        """Return the decoded response, retrying for a while if the server is busy or the connection fails.
 
-        Every request that is made here can be made twice: what is read, applied or deleted by its UID.
-        Raises Unreachable and Refused.
+        Every request made here is idempotent: a read, an apply, or a delete by UID.
+        Raises UnreachableError and ApiError.
         """
         url = f"{path}?{urllib.parse.urlencode(query)}" if query else path
-        found: Object = json.loads(self._ask(method, url, body, content_type) or b"{}")
-        return found
+        response: Object = json.loads(self._ask(method, url, body, content_type) or b"{}")
+        return response
 
     def text(self, path: str) -> str:
-        """What is no object, such as metrics."""
+        """Return a plain-text response, such as metrics."""
         return self._ask("GET", path, None, JSON).decode()
 
     def _ask(self, method: str, url: str, body: object | None, content_type: str) -> bytes:
         data = None if body is None else json.dumps(body).encode()
-        end, pause, ready = time.monotonic() + self.patience, 0.2, False
+        deadline, pause, ready = time.monotonic() + self.patience, 0.2, False
 
-        def over() -> bool:
-            return time.monotonic() >= end
+        def timed_out() -> bool:
+            return time.monotonic() >= deadline
 
         while True:
             try:
                 return self._answer(method, url, data, content_type)
-            except Refused as refusal:
-                if refusal.status == http.client.FORBIDDEN and not ready:
+            except Refused as api_error:
+                if api_error.status == http.client.FORBIDDEN and not ready:
                     ready = self._ready()
-                    if over() and not ready:
-                        raise Unreachable(f"{self.access.server}: it starts, and is not ready") from refusal
-                elif refusal.status not in _BUSY or over():
+                    if timed_out() and not ready:
+                        raise Unreachable(
+                            f"{self.access.server}: the API server is starting and not ready"
+                        ) from api_error
+                elif api_error.status not in _BUSY or timed_out():
                     raise
             except (OSError, http.client.HTTPException) as error:
                 self._local.connection = None
-                # A server that ends in the middle of a handshake is another SSLError than one that can't be trusted.
-                if isinstance(error, ssl.SSLCertVerificationError) or over():
-                    raise Unreachable(f"{self.access.server}: {error or 'no answer'}") from error
+                # A server that exits during the handshake raises a different SSLError than an untrusted one.
+                if isinstance(error, ssl.SSLCertVerificationError) or timed_out():
+                    raise Unreachable(f"{self.access.server}: {error or 'no response'}") from error
             self._sleep(pause)
             pause = min(2 * pause, 3.0)
 
     def _ready(self) -> bool:
-        """Whether the server knows who may do what: one that starts refuses everybody. Health checks need no right."""
+        """Return whether the server is ready. It denies requests during startup, but /readyz needs no permissions."""
         try:
             self._answer("GET", "/readyz", None, JSON)
         except (Refused, OSError, http.client.HTTPException):
@@ -236,65 +238,65 @@ class Client:
         if self.access.token:
             headers["Authorization"] = f"Bearer {self.access.token}"
         connection.request(method, url, data, headers)
-        answer = connection.getresponse()
-        text = answer.read()
-        if answer.status >= http.client.BAD_REQUEST:
-            raise _refusal(answer.status, text)
+        response = connection.getresponse()
+        text = response.read()
+        if response.status >= http.client.BAD_REQUEST:
+            raise _refusal(response.status, text)
         return text
 
 
-#: Groups whose answers are measurements (custom.metrics.k8s.io, too): there is nothing in them that could be kept.
+#: Suffix of metrics API groups (including custom.metrics.k8s.io), which store nothing.
 _MEASURED = "metrics.k8s.io"
 
 
 def kinds(client: Client) -> tuple[list[Resource], list[str]]:
-    """All kinds that can be listed, each once, and the API versions of which nobody knows: who serves them is away."""
-    found: dict[tuple[str, str], Resource] = {}
-    silent, versions = [], ["v1"]
+    """Return every listable kind once, and the API versions whose discovery failed because their server is down."""
+    resources: dict[tuple[str, str], Resource] = {}
+    unavailable, versions = [], ["v1"]
     for group in (client.get("/apis") or {}).get("groups", ()):
         if not group["name"].endswith(_MEASURED):
             preferred = group["preferredVersion"]["groupVersion"]
-            # Some kinds are in other versions only.
-            versions += [preferred, *(one["groupVersion"] for one in group["versions"])]
+            # Some kinds exist only in non-preferred versions.
+            versions += [preferred, *(entry["groupVersion"] for entry in group["versions"])]
     for version in dict.fromkeys(versions):
         try:
             listed = (client.get(_root(version)) or {}).get("resources", ())
         except Refused:
-            silent.append(version)
+            unavailable.append(version)
             continue
-        for one in listed:
-            if {"list", "get"} <= set(one["verbs"]):
-                resource = Resource(version, one["kind"], one["name"], bool(one["namespaced"]))
-                found.setdefault((resource.group, resource.plural), resource)
-    return list(found.values()), silent
+        for entry in listed:
+            if {"list", "get"} <= set(entry["verbs"]):
+                resource = Resource(version, entry["kind"], entry["name"], bool(entry["namespaced"]))
+                resources.setdefault((resource.group, resource.plural), resource)
+    return list(resources.values()), unavailable
 
 
-def unready(thing: Mapping[str, Any]) -> str:
-    """Why a node or a pod is not ready, by its condition Ready; empty when it is."""
-    conditions = (thing.get("status") or {}).get("conditions") or ()
-    ready: Mapping[str, Any] = next((one for one in conditions if one["type"] == "Ready"), {})
+def unready(obj: Mapping[str, Any]) -> str:
+    """Return why a node or pod is not ready, from its Ready condition; empty if it is ready."""
+    conditions = (obj.get("status") or {}).get("conditions") or ()
+    ready: Mapping[str, Any] = next((condition for condition in conditions if condition["type"] == "Ready"), {})
     if ready.get("status") == "True":
         return ""
-    return str(ready.get("message") or ready.get("reason") or "it has not said why")
+    return str(ready.get("message") or ready.get("reason") or "no reason reported")
 
 
 def moment(text: str) -> float:
-    """A time as the API writes it, in whole seconds, as seconds since 1970."""
+    """Convert an API timestamp, which has one-second resolution, to Unix time."""
     return datetime.strptime(text, "%Y-%m-%dT%H:%M:%SZ").replace(tzinfo=timezone.utc).timestamp()
 
 
 def _refusal(status: int, text: bytes) -> Refused:
-    """What a Status object says (kubernetes.io, API conventions, "Response Status Kind"), or the text that came."""
+    """Build an error from a Status object (kubernetes.io, API conventions, "Response Status Kind") or raw text."""
     try:
-        said = json.loads(text)
-        message, reason = str(said["message"]), str(said.get("reason", ""))
+        body = json.loads(text)
+        message, reason = str(body["message"]), str(body.get("reason", ""))
     except (ValueError, LookupError, TypeError):
         message, reason = text.decode(errors="replace").strip()[:500] or f"HTTP {status}", ""
     return Refused(message, status, reason)
 
 
 def context(access: Access) -> ssl.SSLContext:
-    """Verified TLS. Raises Failed for a certificate or key that is none."""
+    """Return a TLS context that verifies the server. Raises Failed for an invalid certificate or key."""
     try:
         context = ssl.create_default_context(cadata=access.ca)
         if access.certificate:
@@ -304,5 +306,5 @@ def context(access: Access) -> ssl.SSLContext:
                 pair.write_text(f"{access.certificate}\n{access.key}\n", encoding="utf-8")
                 context.load_cert_chain(pair)
     except (ssl.SSLError, ValueError) as error:
-        raise Failed(f"{access.server}: CA, certificate or key of the kubeconfig can't be used: {error}") from error
+        raise Failed(f"{access.server}: the kubeconfig's CA, certificate or key is invalid: {error}") from error
     return context

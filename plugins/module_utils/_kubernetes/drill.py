@@ -1,10 +1,10 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A cluster's copy, proven beside the cluster: a member of etcd and an API server of its own, on 127.0.0.1 alone.
+"""Test a cluster backup on a separate etcd member and API server that listen only on 127.0.0.1.
 
-Their programs are those of the static pods' images, run under limits as units of systemd; nobody but this module
-reaches them, and no controller acts on what they hold.
+The binaries come from the static pods' images and run as resource-limited systemd units. Only this module connects to
+them, and no controller acts on their data.
 """
 
 from __future__ import annotations
@@ -30,22 +30,22 @@ from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes impo
 from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes.client import Client, Object, moment
 
 HOME = Path("/var/lib/holdfast/kubernetes-drill")
-#: Ports on 127.0.0.1: of etcd's clients, of its members, of the API.
+#: Ports on 127.0.0.1: etcd client, etcd peer and API server.
 ETCD, PEER, API = 23790, 23800, 26443
 _UNITS = ("holdfast-kubernetes-drill-api", "holdfast-kubernetes-drill-etcd")
-#: What the drill may take of a control plane that works meanwhile.
+#: Resource limits that protect the live control plane on the same host.
 _LIMITS = ("--property=CPUWeight=20", "--property=MemoryMax=2G", "--property=Nice=10")
 
-#: Seconds by which clocks, and the moments at which a copy and an object were made, may differ.
+#: Tolerance in seconds for clock skew and for comparing the backup time with object creation times.
 _DOUBT = 5.0
-#: Kinds whose objects come and go by themselves.
+#: Resources whose objects are created and deleted automatically.
 _TRANSIENT = ("events", "leases")
 
 
 def etcd_flags(own: Mapping[str, str], data: Path, name: str) -> dict[str, str]:
-    """The flags of the drill's member: the certificates of the real one, and nothing else of it."""
-    asked = ("cert-file", "key-file", "trusted-ca-file", "client-cert-auth")
-    kept = [*asked, *(f"peer-{one}" for one in asked)]
+    """Return the flags for the drill's etcd member, which reuses only the live member's TLS settings."""
+    tls_flags = ("cert-file", "key-file", "trusted-ca-file", "client-cert-auth")
+    kept = [*tls_flags, *(f"peer-{option}" for option in tls_flags)]
     client, peer = f"https://127.0.0.1:{ETCD}", f"https://127.0.0.1:{PEER}"
     return {
         **{flag: value for flag, value in own.items() if flag.lstrip("-") in kept},
@@ -58,7 +58,7 @@ def etcd_flags(own: Mapping[str, str], data: Path, name: str) -> dict[str, str]:
 
 
 def api_flags(own: Mapping[str, str], home: Path) -> dict[str, str]:
-    """The flags of the drill's API server: those of the real one, with the drill's etcd, keys, address and log."""
+    """Return the live API server's flags, with the drill's etcd, encryption keys, address and audit log."""
     return {
         **own,
         "--etcd-servers": f"https://127.0.0.1:{ETCD}",
@@ -72,47 +72,47 @@ def api_flags(own: Mapping[str, str], home: Path) -> dict[str, str]:
 
 
 def clean() -> None:
-    """Take away all that a drill has made, also one that was killed."""
+    """Remove everything that a drill created, including one that was killed."""
     for unit in _UNITS:
         run(["systemctl", "stop", f"{unit}.service"], check=False)
         run(["systemctl", "reset-failed", f"{unit}.service"], check=False)
-    for place in ("etcd-image", "api-image"):
-        if (HOME / place).is_dir():
-            kube_program.unmount(HOME / place)
+    for directory in ("etcd-image", "api-image"):
+        if (HOME / directory).is_dir():
+            kube_program.unmount(HOME / directory)
     shutil.rmtree(HOME, ignore_errors=True)
 
 
 def start(unit: str, program: kube_program.Program, place: Path, name: str, flags: Mapping[str, str]) -> None:
-    """Run a program out of its image, under limits. Raises Failed."""
+    """Run a binary from its image with resource limits. Raises Failed."""
     place.mkdir(mode=0o700)
     argv = [str(program.mount(place, name)), *kube_program.arguments(flags)]
     run(["systemd-run", "--quiet", "--collect", f"--unit={unit}", *_LIMITS, *argv])
 
 
 def serve(snapshot: Path, encryption: Path, seconds: float) -> Client:
-    """Bring the copy up. Returns a client of its API. Raises Failed with what the programs said."""
+    """Start etcd and an API server from the backup and return a client. Raises Failed with their last log lines."""
     manifests = static.present()
     etcd, api = (kube_program.Program.of(manifests[pod]) for pod in ("etcd", "kube-apiserver"))
     plan = restore.Plan("drill", {"drill": f"https://127.0.0.1:{PEER}"}, "drill", HOME / "etcd")
     restore.prepare(plan, snapshot, "root")
-    today = kube_restore.ENCRYPTION.read_text(encoding="utf-8")
-    then = encryption.read_text(encoding="utf-8") if encryption.is_file() else today
-    durable.write(HOME / "encryption.yaml", kube_restore.readable(today, then), 0o600)
+    current_config = kube_restore.ENCRYPTION.read_text(encoding="utf-8")
+    backup_config = encryption.read_text(encoding="utf-8") if encryption.is_file() else current_config
+    durable.write(HOME / "encryption.yaml", kube_restore.readable(current_config, backup_config), 0o600)
     start(_UNITS[1], etcd, HOME / "etcd-image", "etcd", etcd_flags(etcd.flags, plan.prepared, plan.name))
     start(_UNITS[0], api, HOME / "api-image", "kube-apiserver", api_flags(api.flags, HOME))
     server = f"https://127.0.0.1:{API}"
     reason = until(lambda: kubeadm.unready(server, kubeadm.PKI / "ca.crt"), seconds, 1)
     if reason:
-        said = "\n".join(last_words(unit, 5) for unit in _UNITS)
-        raise Failed(f"the copy's API server is not ready after {seconds:g} s: {reason}\n{said}")
+        logs = "\n".join(last_words(unit, 5) for unit in _UNITS)
+        raise Failed(f"the drill's API server is not ready after {seconds:g} s: {reason}\n{logs}")
     return Client(replace(member.api().access, server=server), patience=3)
 
 
 def objects(client: Client, paths: Iterable[str]) -> dict[str, dict[str, Object]]:
-    """All objects by path of their kind and UID. Reading a Secret proves that it can be decrypted."""
+    """Return all objects by resource path and UID. Reading a Secret verifies that it can be decrypted."""
 
     def read(path: str) -> tuple[str, dict[str, Object]]:
-        return path, {one["metadata"]["uid"]: one["metadata"] for one in client.items(path) if "uid" in one["metadata"]}
+        return path, {obj["metadata"]["uid"]: obj["metadata"] for obj in client.items(path) if "uid" in obj["metadata"]}
 
     with ThreadPoolExecutor(8) as pool:
         return dict(pool.map(read, paths))
@@ -121,52 +121,54 @@ def objects(client: Client, paths: Iterable[str]) -> dict[str, dict[str, Object]
 def lacking(
     live: Mapping[str, Mapping[str, Object]], copy: Mapping[str, Mapping[str, Object]], made: float
 ) -> list[str]:
-    """Objects that were there before the copy was made (seconds since 1970), still are, and that it does not have."""
+    """Return the live objects that predate the backup (`made`, in Unix time) but are missing from it."""
     missing = []
-    for path, found in live.items():
-        for uid, about in found.items():
-            if uid not in copy.get(path, {}) and moment(about["creationTimestamp"]) < made - _DOUBT:
-                where = f"{about['namespace']}/" if about.get("namespace") else ""
-                missing.append(f"{path.rpartition('/')[2]} {where}{about['name']}")
+    for path, by_uid in live.items():
+        for uid, metadata in by_uid.items():
+            if uid not in copy.get(path, {}) and moment(metadata["creationTimestamp"]) < made - _DOUBT:
+                prefix = f"{metadata['namespace']}/" if metadata.get("namespace") else ""
+                missing.append(f"{path.rpartition('/')[2]} {prefix}{metadata['name']}")
     return sorted(missing)
 
 
 def write(client: Client) -> None:
-    """Write into the copy, and see it in a list that began before: it is a cluster, not only a file. Raises Failed."""
+    """Verify that the restored cluster accepts a write and delivers it to a watch. Raises Failed."""
     path = "/api/v1/namespaces/default/configmaps"
     before = client.request("GET", path)["metadata"]["resourceVersion"]
     client.request("POST", path, {"metadata": {"generateName": "drill-"}, "data": {"written": "by a drill"}})
-    seen = client.text(f"{path}?watch=1&timeoutSeconds=2&resourceVersion={before}")
-    if "by a drill" not in seen:
-        raise Failed("a ConfigMap was written into the copy, and a watch did not tell")
+    events = client.text(f"{path}?watch=1&timeoutSeconds=2&resourceVersion={before}")
+    if "by a drill" not in events:
+        raise Failed("a ConfigMap was written to the restored backup, but a watch did not report it")
 
 
 def drill(place: Path, made: float, seconds: float, clock: Callable[[], float] = time.monotonic) -> dict[str, Any]:
-    """Prove the copy in a directory, made at a moment (seconds since 1970). Returns figures. Raises Failed."""
+    """Test the backup in a directory, taken at Unix time `made`, and return statistics. Raises Failed."""
     clean()
     HOME.mkdir(mode=0o700, parents=True)
-    begin = clock()
+    started_at = clock()
     try:
-        copy = serve(place / SNAPSHOT, place / kube_restore.ENCRYPTION.name, seconds)
-        up = clock()
-        # What others serve, such as the metrics server, does not run here.
-        paths = [kind.path() for kind in kube.kinds(copy)[0] if kind.plural not in _TRANSIENT]
-        stored = objects(copy, paths)
+        restored = serve(place / SNAPSHOT, place / kube_restore.ENCRYPTION.name, seconds)
+        ready_at = clock()
+        # Aggregated APIs, such as metrics-server, do not run here.
+        paths = [kind.path() for kind in kube.kinds(restored)[0] if kind.plural not in _TRANSIENT]
+        stored = objects(restored, paths)
         missing = lacking(objects(member.api(), paths), stored, made)
         if missing:
-            raise Failed(f"{len(missing)} objects are older than the copy and not in it: {', '.join(missing[:10])}")
-        write(copy)
+            raise Failed(
+                f"{len(missing)} objects predate the backup but are missing from it: {', '.join(missing[:10])}"
+            )
+        write(restored)
     finally:
         clean()
-    return figures(stored, up - begin, clock() - up)
+    return figures(stored, ready_at - started_at, clock() - ready_at)
 
 
 def figures(stored: Mapping[str, Sequence[object] | Mapping[str, object]], up: float, verify: float) -> dict[str, Any]:
-    """What was proven: objects, Secrets among them, kinds that have some, and seconds."""
+    """Return the counts of verified objects, Secrets and non-empty kinds, and the timings."""
     return {
-        "objects": sum(len(found) for found in stored.values()),
+        "objects": sum(len(by_uid) for by_uid in stored.values()),
         "secrets": len(stored.get("/api/v1/secrets", ())),
-        "kinds": sum(1 for found in stored.values() if found),
+        "kinds": sum(1 for by_uid in stored.values() if by_uid),
         "recover_seconds": round(up, 1),
         "verify_seconds": round(verify, 1),
     }

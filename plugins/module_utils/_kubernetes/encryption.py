@@ -1,9 +1,9 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Secrets at rest: which key each one is encrypted with in etcd, and writing them anew with the first one.
+"""Encryption at rest: find the key that encrypts each Secret in etcd, and re-encrypt Secrets with the first key.
 
-What is stored begins with the name of its key (kubernetes.io, "Encrypting Confidential Data at Rest").
+Each stored value is prefixed with its key name (kubernetes.io, "Encrypting Confidential Data at Rest").
 """
 
 from __future__ import annotations
@@ -26,7 +26,7 @@ PREFIX = "/registry/secrets/"
 _STORED = re.compile(rb"k8s:enc:([a-z]+):v1:([^:]+):")
 _PAGE = 500
 
-#: An API server looks at the file once a minute, and says when it last did so with success.
+#: An API server polls the file once a minute and exports the time of the last successful reload.
 _RELOADED = re.compile(
     r"(?m)^apiserver_encryption_config_controller_automatic_reload_last_timestamp_seconds"
     r'\{[^}]*status="success"[^}]*\} (\S+)$'
@@ -37,73 +37,73 @@ _GONE_OR_NEWER = (404, 409)
 
 
 def key_of(value: bytes) -> str:
-    """The name of the key that a stored value is encrypted with; empty when it is not."""
-    found = _STORED.match(value)
-    return found[2].decode() if found else ""
+    """Return the name of the key that encrypts a stored value; empty if it is not encrypted."""
+    match = _STORED.match(value)
+    return match[2].decode() if match else ""
 
 
 def count(values: Iterable[bytes]) -> Counter[str]:
-    """How many values are encrypted with which key."""
+    """Count stored values by encryption key."""
     return Counter(key_of(value) for value in values)
 
 
 def stored(etcd: Etcd) -> Iterable[bytes]:
-    """Every Secret as it is in etcd."""
+    """Yield the raw value of every Secret in etcd."""
     start, end = text(PREFIX), text(range_end(PREFIX))
     while True:
-        answer = etcd.post("kv/range", {"key": start, "range_end": end, "limit": _PAGE})
-        found = answer.get("kvs", [])
-        yield from (base64.b64decode(one["value"]) for one in found)
-        if not answer.get("more"):
+        response = etcd.post("kv/range", {"key": start, "range_end": end, "limit": _PAGE})
+        entries = response.get("kvs", [])
+        yield from (base64.b64decode(entry["value"]) for entry in entries)
+        if not response.get("more"):
             return
-        start = base64.b64encode(base64.b64decode(found[-1]["key"]) + b"\0").decode()
+        start = base64.b64encode(base64.b64decode(entries[-1]["key"]) + b"\0").decode()
 
 
 def first() -> str:
-    """The name of the key that is written with, by this host's configuration. Raises Failed."""
+    """Return the name of the write key, the first in this host's configuration. Raises Failed."""
     names = list(restore.keys(restore.ENCRYPTION.read_text(encoding="utf-8")))
     if not names:
-        raise Failed(f"{restore.ENCRYPTION} names no key")
+        raise Failed(f"{restore.ENCRYPTION} contains no key")
     return names[0]
 
 
 def read_at(metrics: str) -> float:
-    """When an API server last read its configuration, in seconds since 1970: at its start, or later."""
+    """Return the Unix time at which an API server last loaded its configuration, at startup or on a reload."""
     return max(map(float, _RELOADED.findall(metrics) + _STARTED.findall(metrics)), default=0.0)
 
 
 def await_reload(server: str, kubeconfig: Path, seconds: float) -> None:
-    """Wait until this host's API server has read the configuration that lies there. Raises Failed."""
+    """Wait until this host's API server has loaded the current encryption configuration. Raises Failed."""
     written = restore.ENCRYPTION.stat().st_mtime
 
-    def late() -> str:
+    def poll() -> str:
         argv = ["kubectl", "--kubeconfig", str(kubeconfig), "--server", server, "get", "--raw", "/metrics"]
-        done = run(argv, check=False)
-        if done.status:
-            return done.err.strip()[-300:]
-        return "" if read_at(done.out) >= written else "it has not read the new configuration yet"
+        result = run(argv, check=False)
+        if result.status:
+            return result.err.strip()[-300:]
+        return "" if read_at(result.out) >= written else "the new encryption configuration is still not loaded"
 
-    reason = until(late, seconds, 2)
+    reason = until(poll, seconds, 2)
     if reason:
         raise Failed(f"{server}: {reason}, {seconds:g} s after it was written")
 
 
 def rewrite(client: Client) -> None:
-    """Write every Secret anew, as it is. One that others write or delete meanwhile needs nothing."""
-    for one in client.items("/api/v1/secrets"):
-        path = f"/api/v1/namespaces/{one['metadata']['namespace']}/secrets/{one['metadata']['name']}"
+    """Rewrite every Secret unchanged. One that is concurrently updated or deleted needs no rewrite."""
+    for secret in client.items("/api/v1/secrets"):
+        path = f"/api/v1/namespaces/{secret['metadata']['namespace']}/secrets/{secret['metadata']['name']}"
         try:
-            client.request("PUT", path, {"apiVersion": "v1", "kind": "Secret", **one})
-        except Refused as refusal:
-            if refusal.status not in _GONE_OR_NEWER:
+            client.request("PUT", path, {"apiVersion": "v1", "kind": "Secret", **secret})
+        except Refused as error:
+            if error.status not in _GONE_OR_NEWER:
                 raise
 
 
 def renew(client: Client, etcd: Etcd) -> Counter[str]:
-    """Write Secrets anew, and count what is in etcd then. Raises Failed unless all have the first key."""
+    """Re-encrypt Secrets and count them in etcd by key. Raises Failed unless all use the first key."""
     rewrite(client)
-    name, found = first(), count(stored(etcd))
-    left = {key or "no key": number for key, number in found.items() if key != name}
-    if left:
-        raise Failed(f"not all Secrets are encrypted with {name}: {left}; run again")
-    return found
+    name, counts = first(), count(stored(etcd))
+    remaining = {key or "no key": number for key, number in counts.items() if key != name}
+    if remaining:
+        raise Failed(f"not all Secrets are encrypted with {name}: {remaining}; rerun")
+    return counts

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The guard of a control plane: what its member of etcd may, while the other API servers serve."""
+"""The control plane guard: the etcd guard's rules, plus a requirement that the other API servers are ready."""
 
 from __future__ import annotations
 
@@ -13,74 +13,74 @@ from typing import Any
 from ansible_collections.holdfast.platform.plugins.module_utils._cluster import member
 from ansible_collections.holdfast.platform.plugins.module_utils._etcd import guard
 
-#: Whom nodes trust when they talk to an API server.
+#: The CA bundle that nodes use to verify API servers.
 CA = "/etc/kubernetes/pki/ca.crt"
 
 
 @dataclass(frozen=True)
 class State:
-    """One look: at etcd, and at the API servers; `unready` has why one does not serve, by its member's name."""
+    """The state of etcd and the API servers; `unready` maps a member name to why its API server is not ready."""
 
     etcd: guard.State
     unready: Mapping[str, str] = field(default_factory=dict)
 
     def down(self, name: str) -> bool:
-        """Tell whether its member of etcd gives no status."""
+        """Return whether the node's etcd member does not report a status."""
         return self.etcd.down(name)
 
     def leads(self, name: str) -> bool:
-        """Tell whether its member of etcd leads."""
+        """Return whether the node's etcd member is the leader."""
         return self.etcd.leads(name)
 
     def reasons(self, name: str) -> list[str]:
-        """Say why the control plane may not stop now.
+        """Return why the control plane node must not stop now.
 
-        For the API it may when its own server does not serve anyway. A host without a member of etcd has yet to join.
+        The API never blocks a node whose own API server is already down. A host with no etcd member has not joined yet.
         """
-        found = self.etcd.reasons(name)
+        problems = self.etcd.reasons(name)
         if self.down(name) or name in self.unready:
-            return found
-        others = {other: why for other, why in self.unready.items() if not self.down(other)}
-        return found + [f"the API server of {other} is not ready: {why}" for other, why in others.items()]
+            return problems
+        others = {other: reason for other, reason in self.unready.items() if not self.down(other)}
+        return problems + [f"the API server on {other} is not ready: {reason}" for other, reason in others.items()]
 
     def successor(self, name: str) -> str:
-        """Name the member of etcd that is to lead instead."""
+        """Return the etcd member that should become the leader."""
         return self.etcd.successor(name)
 
     def missing(self, name: str, before: State | None) -> list[str]:
-        """Say what keeps the control plane from serving; an API server need not that did not before."""
-        found = self.etcd.missing(name, before.etcd if before else self.etcd)
+        """Return why the node has not recovered yet. Its API server is ignored if it was not ready before."""
+        problems = self.etcd.missing(name, before.etcd if before else self.etcd)
         if name in self.unready and not (before and name in before.unready):
-            found.append(f"its API server is not ready: {self.unready[name]}")
-        return found
+            problems.append(f"its API server is not ready: {self.unready[name]}")
+        return problems
 
 
 class Adapter:
-    """Reaches every member of etcd, and every API server; servers maps the members' names to its base URL."""
+    """Access to every etcd member and API server; `servers` maps each member name to its API server's base URL."""
 
     units: frozenset[str] = frozenset()
     leaders = False
 
     def __init__(self, etcd: guard.Adapter, servers: Mapping[str, str]) -> None:
-        """Keep how to reach them."""
+        """Store the etcd adapter and the API server URLs."""
         self.etcd, self.servers = etcd, dict(servers)
 
     def load(self) -> State:
-        """Ask them all."""
-        wanted = [member.Ready(f"{url}/readyz", ca=CA) for url in self.servers.values()]
-        with ThreadPoolExecutor(max(1, len(wanted))) as pool:
-            answers = pool.map(member.ask, wanted)
+        """Query all etcd members and API servers."""
+        probes = [member.Ready(f"{url}/readyz", ca=CA) for url in self.servers.values()]
+        with ThreadPoolExecutor(max(1, len(probes))) as pool:
+            results = pool.map(member.ask, probes)
             etcd = self.etcd.load()
-        return State(etcd, {name: answer for name, answer in zip(self.servers, answers) if answer})
+        return State(etcd, {name: reason for name, reason in zip(self.servers, results) if reason})
 
     def hand_over(self, name: str, successor: str) -> None:
-        """Let another member of etcd lead."""
+        """Transfer etcd leadership to another member."""
         self.etcd.hand_over(name, successor)
 
 
-def made(given: Mapping[str, Any]) -> Adapter:
-    """Make it out of the option `guard`."""
-    return Adapter(guard.made(given), given["servers"])
+def made(options: Mapping[str, Any]) -> Adapter:
+    """Create the adapter from the `guard` option."""
+    return Adapter(guard.made(options), options["servers"])
 
 
 GUARDS = {"kubernetes": made}

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What goes with an object that is deleted: all that is in a namespace, all objects of a kind, a claim to a volume."""
+"""Objects that a deletion takes with it: a namespace's contents, a CRD's custom resources, a volume's claim."""
 
 from __future__ import annotations
 
@@ -14,75 +14,75 @@ from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes impo
 from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes.applyset import Key
 from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes.client import Client, Object, Resource
 
-#: Kinds whose objects come and go by themselves, whoever is in the namespace.
+#: Kinds whose objects are created and deleted automatically in any namespace.
 _TRANSIENT = ("Endpoints", "Event", "Lease")
-#: What each namespace has from the beginning.
+#: Objects that Kubernetes creates in every namespace.
 _GIVEN = (("ConfigMap", "kube-root-ca.crt"), ("ServiceAccount", "default"))
-#: The words by which objects are given up that hold others.
+#: Prefix of the data loss confirmation name, for each kind that contains other objects.
 _WORDS = {
     "Namespace": "namespace",
     "CustomResourceDefinition.apiextensions.k8s.io": "definition",
     "PersistentVolume": "volume",
 }
-#: So many are named, and the others counted.
+#: Maximum number of objects listed in a message; the rest are only counted.
 _NAMED = 5
 
 
 def name(live: Mapping[str, Any]) -> str:
-    """The name by which an object is given up with all that it holds; empty when nothing goes with it."""
-    one = applyset.key(live)
-    return f"{_WORDS[one.full_kind]}/{one.name}" if one.full_kind in _WORDS else ""
+    """Return the name that confirms deleting an object and its contents; empty if it cannot contain anything."""
+    key = applyset.key(live)
+    return f"{_WORDS[key.full_kind]}/{key.name}" if key.full_kind in _WORDS else ""
 
 
 def contents(client: Client, live: Mapping[str, Any], served: Iterable[Resource]) -> list[Object]:
-    """The objects that it holds. served: all kinds of the cluster."""
+    """Return the objects that `live` contains. served: all kinds in the cluster."""
     if live["kind"] == "PersistentVolume":
-        # One that is deleted can't be kept any more: it ends with its claim.
+        # Deleting a bound volume cannot be undone: it is removed as soon as its claim is.
         claim = {"apiVersion": "v1", "kind": "PersistentVolumeClaim", "metadata": live["spec"].get("claimRef")}
         return [claim] if (live.get("status") or {}).get("phase") == "Bound" else []
     if live["kind"] == "Namespace":
-        asked = [(kind, kind.path(live["metadata"]["name"])) for kind in served if kind.namespaced]
+        targets = [(kind, kind.path(live["metadata"]["name"])) for kind in served if kind.namespaced]
     else:
         defined = (live["spec"]["group"], live["spec"]["names"]["plural"])
-        asked = [(kind, kind.path()) for kind in served if (kind.group, kind.plural) == defined]
+        targets = [(kind, kind.path()) for kind in served if (kind.group, kind.plural) == defined]
 
-    def read(where: tuple[Resource, str]) -> list[Object]:
-        kind, path = where
-        return [{"apiVersion": kind.api_version, "kind": kind.kind, **one} for one in client.items(path)]
+    def read(target: tuple[Resource, str]) -> list[Object]:
+        kind, path = target
+        return [{"apiVersion": kind.api_version, "kind": kind.kind, **obj} for obj in client.items(path)]
 
     with ThreadPoolExecutor(8) as pool:
-        return [one for found in pool.map(read, asked) for one in found]
+        return [obj for objects in pool.map(read, targets) for obj in objects]
 
 
-def others(found: Iterable[Mapping[str, Any]], ours: Collection[Key]) -> list[Key]:
-    """Which of the objects that something holds somebody would miss.
+def others(objects: Iterable[Mapping[str, Any]], ours: Collection[Key]) -> list[Key]:
+    """Return the unmanaged objects among the contents, whose loss a user would notice.
 
-    Neither ours nor what the cluster makes by itself; what has an owner among them is counted by its owner.
+    Excludes managed objects, objects that the cluster creates itself, and objects whose owner is also in the list.
     """
-    known = [one for one in found if "uid" in one["metadata"]]
-    there = {one["metadata"]["uid"] for one in known}
+    with_uid = [obj for obj in objects if "uid" in obj["metadata"]]
+    uids = {obj["metadata"]["uid"] for obj in with_uid}
     return sorted(
-        applyset.key(one)
-        for one in known
-        if applyset.key(one) not in ours
-        and one["kind"] not in _TRANSIENT
-        and (one["kind"], one["metadata"]["name"]) not in _GIVEN
-        and not any(owner["uid"] in there for owner in one["metadata"].get("ownerReferences") or ())
+        applyset.key(obj)
+        for obj in with_uid
+        if applyset.key(obj) not in ours
+        and obj["kind"] not in _TRANSIENT
+        and (obj["kind"], obj["metadata"]["name"]) not in _GIVEN
+        and not any(owner["uid"] in uids for owner in obj["metadata"].get("ownerReferences") or ())
     )
 
 
 def loss(live: Mapping[str, Any], missed: Collection[Key], silent: Collection[str]) -> Loss | None:
-    """What would be lost with it; None when nobody would miss anything."""
+    """Describe the data loss from deleting an object; None if nothing would be lost."""
     reasons = []
     if missed:
-        named = ", ".join(map(str, sorted(missed)[:_NAMED])) + (", ..." if len(missed) > _NAMED else "")
-        reasons.append(f"holds {len(missed)} object{'s' if len(missed) > 1 else ''} of others ({named})")
+        listed = ", ".join(map(str, sorted(missed)[:_NAMED])) + (", ..." if len(missed) > _NAMED else "")
+        reasons.append(f"contains {len(missed)} unmanaged object{'s' if len(missed) > 1 else ''} ({listed})")
     if silent and live["kind"] == "Namespace":
-        reasons.append(f"may hold objects of {', '.join(silent)}, which nobody serves at the moment")
-    what = f"{applyset.key(live)} is no longer declared, and {' and '.join(reasons)}"
-    return Loss(name(live), what) if reasons else None
+        reasons.append(f"may contain objects of {', '.join(silent)}, whose API is currently unavailable")
+    description = f"{applyset.key(live)} is no longer declared, but {' and '.join(reasons)}"
+    return Loss(name(live), description) if reasons else None
 
 
-def stays(one: Key, kept: Collection[Key]) -> bool:
-    """Whether an object stays, because it is kept or in a namespace that is: its policies and quotas protect others."""
-    return one in kept or Key("", "Namespace", "", one.namespace) in kept
+def stays(key: Key, kept: Collection[Key]) -> bool:
+    """Return whether an object or its namespace is kept. Policies and quotas there still protect other workloads."""
+    return key in kept or Key("", "Namespace", "", key.namespace) in kept

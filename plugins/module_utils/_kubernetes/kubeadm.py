@@ -1,11 +1,10 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""kubeadm on one host: how the host stands, founding a cluster, joining one, and what was left half done.
+"""kubeadm on one host: detect its membership state, bootstrap or join a cluster, and resume an interrupted run.
 
-The live cluster is asked; a place in the inventory decides nothing. Control planes have the cluster's authorities from
-the site's secrets before they join. Another node is handed an identity of its own name for an hour, and that never lies
-on a disk.
+The live cluster state decides, never the inventory order. Control plane nodes receive the cluster's CAs from the site's
+secrets before they join. A worker receives a one-hour certificate for its own name, which is never written to disk.
 """
 
 from __future__ import annotations
@@ -29,48 +28,48 @@ PKI = KUBERNETES / "pki"
 ADMIN = KUBERNETES / "admin.conf"
 KUBELET = KUBERNETES / "kubelet.conf"
 MANIFESTS = KUBERNETES / "manifests"
-#: Says that this host is on its way into a cluster, or was cut off there, and by which way: init, join, or a restore.
+#: Marks an operation that is in progress or was interrupted on this host, and names it: init, join or restore.
 BEGUN = KUBERNETES / "holdfast-begun"
 RESTORE = "restore"
-#: A file system in memory: what a node joins with goes through here to kubeadm, which reads files only.
+#: On tmpfs: passes the join credentials to kubeadm, which only reads them from a file.
 DISCOVERY = Path("/run/holdfast/kubernetes-discovery.conf")
-#: What containers of an earlier cluster leave of their network; kubeadm says that it doesn't remove it.
+#: CNI state left by a previous cluster, which kubeadm documents that it does not remove.
 NETWORK = (Path("/etc/cni/net.d"), Path("/var/lib/cni"))
 
 _CONFIG = "/api/v1/namespaces/kube-system/configmaps/kubeadm-config"
 
-#: Where manifests are while their pods must not run; outside of what the kubelet reads.
+#: Holds the manifests of stopped static pods, outside the directory that the kubelet reads.
 STOPPED = KUBERNETES / "holdfast-stopped"
 
-#: Below the data of a control plane's member of etcd: where they are when it has left.
+#: Subdirectory of the etcd data directory that keeps the data after the node is removed.
 REMOVED = "removed"
 
 _DATA = re.compile(r"(?m)^( +dataDir:) *(\S+)$")
 
-MEMBER = "member"  # belongs to the cluster
-JOINABLE = "joinable"  # does not, and a live cluster is there
-UNFORMED = "unformed"  # does not, and nobody answers
-FOUNDING = "founding"  # began to found one
+MEMBER = "member"  # is a member of the cluster
+JOINABLE = "joinable"  # is not a member, and a live cluster exists
+UNFORMED = "unformed"  # is not a member, and no API server responds
+FOUNDING = "founding"  # started to bootstrap a cluster
 
-#: Seconds for founding and for joining: images are there already, but machines may be slow.
+#: Timeout in seconds for bootstrap and join. Images are already present, but machines may be slow.
 _LONG = 900
 
 
 @dataclass(frozen=True)
 class Host:
-    """What lies on a host: joined (it has an identity in a cluster), begun (what was cut off, see BEGUN)."""
+    """Local kubeadm state. joined: the host has cluster credentials; begun: the interrupted operation, if any."""
 
     joined: bool
     begun: str = ""
 
 
 def look() -> Host:
-    """See what lies on this host."""
+    """Read this host's local kubeadm state."""
     return Host(KUBELET.is_file(), BEGUN.read_text(encoding="utf-8").strip() if BEGUN.exists() else "")
 
 
 def standing(host: Host, *, live: bool) -> str:
-    """Where the host stands: MEMBER, JOINABLE, UNFORMED or FOUNDING. live: a cluster answers."""
+    """Return MEMBER, JOINABLE, UNFORMED or BOOTSTRAPPING for a host. live: whether a cluster responds."""
     if host.joined and not host.begun:
         return MEMBER
     if host.begun == "init":
@@ -79,19 +78,19 @@ def standing(host: Host, *, live: bool) -> str:
 
 
 def unready(address: str, ca: Path) -> str:
-    """Why the API server of a base URL is not ready; empty when it is. A health check needs no login."""
+    """Return why the API server at a base URL is not ready; empty if it is. The check needs no authentication."""
     return member.ask(member.Ready(f"{address}/readyz", ca=str(ca)))
 
 
 def version(program: str = "kubeadm") -> str:
-    """The version of a kubeadm, such as v1.36.3."""
+    """Return the version of a kubeadm binary, such as v1.36.3."""
     return run([program, "version", "-o", "short"]).out.strip()
 
 
 def pinned(config: str, kubernetes: str, etcd: str = "", data: Path | None = None) -> str:
-    """The configuration for the version of the programs that are here: a newer one is the upgrade's to bring.
+    """Return the configuration pinned to the installed version, because only an upgrade may change the version.
 
-    etcd: the tag of the image that runs; empty for the configuration's own. data: where its data are; None likewise.
+    etcd: the running etcd image tag; data: its data directory. If either is unset, the configured value is kept.
     """
     text = re.sub(r"(?m)^kubernetesVersion:.*$", f"kubernetesVersion: {kubernetes}", config)
     text = _DATA.sub(rf"\g<1> {data}", text) if data else text
@@ -99,168 +98,168 @@ def pinned(config: str, kubernetes: str, etcd: str = "", data: Path | None = Non
 
 
 def data() -> Path | None:
-    """Where this host's member of etcd has its data, which is where they were at its first start; None without one."""
-    for place in (MANIFESTS, STOPPED):
-        manifest = place / "etcd.yaml"
-        found = manifest.is_file() and re.search(r"(?m)^ *- --data-dir=(\S+)$", manifest.read_text(encoding="utf-8"))
-        if found:
-            return Path(found[1])
+    """Return the etcd data directory of this host, fixed at the member's first start; None without a member."""
+    for directory in (MANIFESTS, STOPPED):
+        manifest = directory / "etcd.yaml"
+        match = manifest.is_file() and re.search(r"(?m)^ *- --data-dir=(\S+)$", manifest.read_text(encoding="utf-8"))
+        if match:
+            return Path(match[1])
     return None
 
 
 def declared_data(config: str) -> str:
-    """Where a new member of etcd is to have its data; empty when the configuration does not say it."""
-    found = _DATA.search(config)
-    return found[2] if found else ""
+    """Return the configured data directory for a new etcd member; empty if none is configured."""
+    match = _DATA.search(config)
+    return match[2] if match else ""
 
 
 def accepting(config: str, check: str) -> str:
-    """The configuration with one more check whose failure kubeadm accepts. It takes `all` only alone."""
+    """Return the configuration with one more ignored preflight check. kubeadm accepts `all` only on its own."""
 
-    def more(found: re.Match[str]) -> str:
-        checks = {*json.loads(found[2]), check} - {""}
-        return f"{found[1]} {json.dumps(['all'] if 'all' in checks else sorted(checks))}"
+    def extend(match: re.Match[str]) -> str:
+        checks = {*json.loads(match[2]), check} - {""}
+        return f"{match[1]} {json.dumps(['all'] if 'all' in checks else sorted(checks))}"
 
-    return re.sub(r"(?m)^( +ignorePreflightErrors:) (\[.*\])$", more, config)
+    return re.sub(r"(?m)^( +ignorePreflightErrors:) (\[.*\])$", extend, config)
 
 
 def check_data(config: str) -> str:
-    """Make sure that a new member of etcd finds no data of another one.
+    """Verify that the data directory for a new etcd member holds no data of another member.
 
-    Returns the check of kubeadm that this replaces: a disk of its own is never empty (`lost+found`), and neither is a
-    directory that another service has data below. config: the cluster's. Raises Failed.
+    Returns the kubeadm preflight check that this replaces, which requires an empty directory. A dedicated disk has
+    `lost+found`, and another service may use a subdirectory. config: the cluster's configuration. Raises Failed.
     """
-    place = declared_data(config)
-    if not place:
+    directory = declared_data(config)
+    if not directory:
         return ""
-    if Path(place, "member").exists():
-        raise Failed(f"{place}/member has the data of an earlier member of etcd: look whose, and move them away")
-    return f"DirAvailable-{place.replace('/', '-')}"
+    if Path(directory, "member").exists():
+        raise Failed(f"{directory}/member contains data of a previous etcd member: check whose it is, and move it away")
+    return f"DirAvailable-{directory.replace('/', '-')}"
 
 
 _BETWEEN = "\n---\n"
 
 
 def documents(text: str) -> dict[str, str]:
-    """The documents of kubeadm's configuration, by kind."""
+    """Split a kubeadm configuration into its YAML documents, by kind."""
     parts = (part.strip() for part in text.split(_BETWEEN))
-    return {found[1]: part for part in parts if (found := re.search(r"(?m)^kind: (\w+)$", part))}
+    return {match[1]: part for part in parts if (match := re.search(r"(?m)^kind: (\w+)$", part))}
 
 
 def uploaded(client: Client) -> str:
-    """The configuration that kubeadm keeps in the cluster, empty when there is none."""
-    found = client.get(_CONFIG)
-    return str((found or {}).get("data", {}).get("ClusterConfiguration", ""))
+    """Return the ClusterConfiguration that kubeadm stores in the cluster; empty if there is none."""
+    configmap = client.get(_CONFIG)
+    return str((configmap or {}).get("data", {}).get("ClusterConfiguration", ""))
 
 
 def cluster_version(client: Client) -> str:
-    """The version that all API servers of the cluster have at least, such as v1.36.3; empty when nobody has told."""
+    """Return the minimum version of the cluster's API servers, such as v1.36.3; empty if none is recorded."""
     return version_of(uploaded(client))
 
 
 def version_of(config: str) -> str:
-    """The version in a cluster's configuration; empty when there is none."""
-    found = re.search(r"(?m)^kubernetesVersion: (\S+)$", config)
-    return found[1] if found else ""
+    """Return the Kubernetes version in a cluster configuration; empty if there is none."""
+    match = re.search(r"(?m)^kubernetesVersion: (\S+)$", config)
+    return match[1] if match else ""
 
 
 class Kubeadm:
-    """kubeadm with a configuration: the text of a file with kubeadm's documents."""
+    """Runner for kubeadm with a configuration, passed as multi-document YAML text."""
 
     def __init__(self, config: str, *, etcd: str = "", program: str = "kubeadm") -> None:
-        """Keep the configuration, for the program's version and for what this host's etcd is, see `pinned`."""
+        """Store the configuration, pinned to the binary's version and this host's etcd; see `pin_config`."""
         self.program, self.version = program, version(program)
         self.config = pinned(config, self.version, etcd, data())
 
     def __call__(self, *argv: str, timeout: float = 120, env: dict[str, str] | None = None) -> Done:
-        """Run kubeadm. The configuration comes by standard input, so that nothing has to be written. Raises Failed."""
+        """Run kubeadm with the configuration on standard input, so that no file is written. Raises Failed."""
         return run([self.program, *argv, "--config", "/dev/stdin"], stdin=self.config, timeout=timeout, env=env)
 
     def declared(self) -> str:
-        """What kubeadm keeps in the cluster, in its own form: defaults filled in, keys in order. Raises Failed.
+        """Return the ClusterConfiguration as kubeadm would store it, with defaults and ordered keys. Raises Failed.
 
-        How one joins is left out: kubeadm would look for the file with the identity, which is there for a moment only.
+        JoinConfiguration is omitted: kubeadm would look for the discovery file, which exists only during a join.
         """
-        told = documents(self.config)
-        told.pop("JoinConfiguration", None)
+        sections = documents(self.config)
+        sections.pop("JoinConfiguration", None)
         argv = [self.program, "config", "migrate", "--old-config", "/dev/stdin"]
-        found = documents(run(argv, stdin=_BETWEEN.join(told.values())).out)
-        if "ClusterConfiguration" not in found:
+        migrated = documents(run(argv, stdin=_BETWEEN.join(sections.values())).out)
+        if "ClusterConfiguration" not in migrated:
             raise Failed("kubeadm's configuration has no document of kind ClusterConfiguration")
-        return found["ClusterConfiguration"] + "\n"
+        return migrated["ClusterConfiguration"] + "\n"
 
     def access(self) -> None:
-        """Make what this host needs to ask the cluster: certificates signed by the authorities that it has."""
+        """Create this host's etcd client certificate and admin kubeconfig, signed by its local CAs."""
         self("init", "phase", "certs", "etcd-healthcheck-client")
         if not ADMIN.is_file():
             self("init", "phase", "kubeconfig", "admin")
 
     def certify(self, name: str) -> None:
-        """Make one of its certificates anew, such as apiserver, with the names that are declared now.
+        """Reissue a certificate, such as apiserver, with the currently declared names.
 
-        `kubeadm certs renew` keeps those that a certificate has. Raises Failed, and then the old one is still there.
+        `kubeadm certs renew` would keep the existing names. Raises Failed, leaving the old certificate in place.
         """
         with tempfile.TemporaryDirectory(prefix="holdfast-", dir=PKI) as directory:
             for file in ("ca.crt", "ca.key"):
                 Path(directory, file).symlink_to(PKI / file)
-            place = f"kind: ClusterConfiguration\ncertificatesDir: {directory}"
-            config = self.config.replace("kind: ClusterConfiguration", place)
+            override = f"kind: ClusterConfiguration\ncertificatesDir: {directory}"
+            config = self.config.replace("kind: ClusterConfiguration", override)
             run([self.program, "init", "phase", "certs", name, "--config", "/dev/stdin"], stdin=config)
             for kind in ("key", "crt"):
                 Path(directory, f"{name}.{kind}").replace(PKI / f"{name}.{kind}")
 
     def _begin(self, verb: str, cluster: str) -> _Begun:
-        """Begin founding or joining. What was cut off goes on: kubeadm's phases can be repeated, its checks can't.
+        """Start a bootstrap or join, or resume one: kubeadm's phases are repeatable, but its preflight checks are not.
 
-        A restore that was given up is no beginning: of it only certificates stay.
+        An aborted restore is not resumed; only its certificates are kept.
         """
-        begun = look().begun
+        interrupted = look().begun
         shutil.rmtree(STOPPED, ignore_errors=True)
-        if begun == RESTORE:
+        if interrupted == RESTORE:
             KUBELET.unlink(missing_ok=True)
-        self.config = accepting(self.config, "all" if begun not in ("", RESTORE) else check_data(cluster))
+        self.config = accepting(self.config, "all" if interrupted not in ("", RESTORE) else check_data(cluster))
         return _Begun(verb)
 
     def found(self) -> None:
-        """Found a cluster. One that was cut off goes on."""
+        """Bootstrap a cluster, or resume an interrupted bootstrap."""
         with self._begin("init", self.config):
             self("init", "--skip-token-print", timeout=_LONG)
 
     def identity(self, node: str) -> dict[str, str]:
-        """What a node shows the API until its kubelet has a certificate of its own. It can pass for no other node.
+        """Issue the credentials that a node uses until its kubelet has a certificate. They are valid for no other node.
 
-        Runs on a control plane, which has the authority. The result has the keys of a kubeconfig's user. Raises Failed.
+        Runs on a control plane node, which has the CA. Returns the fields of a kubeconfig user. Raises Failed.
         """
         name = ["--client-name", f"system:node:{node}", "--org", "system:nodes"]
         kubeconfig = self("kubeconfig", "user", *name, "--validity-period", "1h").out
         return dict(re.findall(r"(?m)^ +(client-(?:certificate|key)-data): (\S+)$", kubeconfig))
 
     def join(self, user: dict[str, str], server: str, ca: Path = PKI / "ca.crt", cluster: str = "") -> None:
-        """Join the cluster at server (a URL) as a user of a kubeconfig. One that was cut off goes on.
+        """Join the cluster at the URL `server` as a kubeconfig user, or resume an interrupted join.
 
-        cluster: its configuration, for a control plane.
+        cluster: the cluster's configuration, for a control plane node.
         """
         DISCOVERY.parent.mkdir(mode=0o755, exist_ok=True)
         durable.write(DISCOVERY, discovery(user, server, ca.read_bytes()), 0o600)
         try:
-            with self._begin("join", cluster) as again:
-                # The kubelet has its identity, so its Node is there: kubeadm would refuse another one of the name.
-                known = ["--skip-phases=kubelet-start"] if again and KUBELET.is_file() else []
-                self("join", *known, timeout=_LONG)
+            with self._begin("join", cluster) as resumed:
+                # The kubelet has credentials, so its Node exists, and kubeadm would reject the duplicate name.
+                skip_flags = ["--skip-phases=kubelet-start"] if resumed and KUBELET.is_file() else []
+                self("join", *skip_flags, timeout=_LONG)
         finally:
             DISCOVERY.unlink()
 
 
 class _Begun:
-    """The time in which kubeadm is at work at a verb. Entering tells whether it was before, and was cut off."""
+    """Context that marks a kubeadm operation as in progress. Entering returns whether one was interrupted."""
 
     def __init__(self, verb: str) -> None:
         self.verb = verb
 
     def __enter__(self) -> bool:
-        again = BEGUN.exists()
+        resumed = BEGUN.exists()
         durable.write(BEGUN, f"{self.verb}\n")
-        return again
+        return resumed
 
     def __exit__(self, kind: object, *_: object) -> None:
         if kind is None:
@@ -268,7 +267,7 @@ class _Begun:
 
 
 def discovery(user: dict[str, str], server: str, ca: bytes) -> str:
-    """A kubeconfig with which kubeadm finds the cluster and proves that it may join."""
+    """Return the discovery kubeconfig that kubeadm uses to find the cluster and authenticate the join."""
     return json.dumps(
         {
             "apiVersion": "v1",
@@ -287,7 +286,7 @@ def discovery(user: dict[str, str], server: str, ca: bytes) -> str:
 
 
 def clear() -> None:
-    """Take away what an earlier cluster left on a host that is not part of one: networks of its pods."""
+    """Remove the pod network state that a previous cluster left on a host that is not a member."""
     for directory in NETWORK:
         if directory.is_dir():
             for path in directory.iterdir():
@@ -298,31 +297,31 @@ def clear() -> None:
 
 
 def leave() -> bool:
-    """Undo on this host what founding or joining did. Tells whether anything was there.
+    """Undo a bootstrap or join on this host, and return whether there was anything to reset.
 
-    The data of its etcd are put aside, in their own directory: it may be a mount point, and have others' data below.
-    Of the cluster it has to be taken before, by those who stay.
+    The etcd data is moved aside within its directory, which may be a mount point or hold another service's data.
+    The remaining members must remove this node from the cluster first.
     """
-    mine = data()
+    data_dir = data()
     if not (KUBELET.exists() or BEGUN.exists() or (MANIFESTS.is_dir() and any(MANIFESTS.iterdir()))):
         return False
     run(["kubeadm", "reset", "--force", "--skip-phases=remove-etcd-member"], timeout=_LONG)
     clear()
-    if mine and (mine / "member").exists():
-        shutil.rmtree(mine / REMOVED, ignore_errors=True)
-        (mine / REMOVED).mkdir(mode=0o700)
-        (mine / "member").rename(mine / REMOVED / "member")
+    if data_dir and (data_dir / "member").exists():
+        shutil.rmtree(data_dir / REMOVED, ignore_errors=True)
+        (data_dir / REMOVED).mkdir(mode=0o700)
+        (data_dir / "member").rename(data_dir / REMOVED / "member")
     return True
 
 
 def bootstrap_token() -> tuple[str, str]:
-    """A new bootstrap token as id and secret: [a-z0-9]{6}.[a-z0-9]{16} (kubernetes.io, Bootstrap Tokens)."""
+    """Generate a bootstrap token's ID and secret: [a-z0-9]{6}.[a-z0-9]{16} (kubernetes.io, Bootstrap Tokens)."""
     text = base64.b32encode(os.urandom(20)).decode().lower()
     return text[:6], text[6:22]
 
 
 def token_secret(identity: str, secret: str, expires: str) -> dict[str, object]:
-    """The object that makes a token valid until expires (RFC 3339), for joining and nothing else."""
+    """Return the Secret that makes a token valid, for joining only, until `expires` (RFC 3339)."""
     return {
         "apiVersion": "v1",
         "kind": "Secret",

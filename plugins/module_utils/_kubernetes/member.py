@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A control plane in its cluster: its way in, and being kept as declared."""
+"""Join a control plane node to its cluster and reconcile it with the declared configuration."""
 
 from __future__ import annotations
 
@@ -32,29 +32,29 @@ from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes.clie
 
 @dataclass(frozen=True)
 class Wish:
-    """The control plane that this host is to be: name, own address, and how long (seconds) a step may take."""
+    """The desired state of this control plane node: its name, address, and the timeout per step in seconds."""
 
     name: str
     address: str
     timeout: float
-    renew_before: float = 0  # seconds of life left with which a certificate is old
-    api_names: tuple[str, ...] = ()  # names and addresses of the API that its certificate has to have
+    renew_before: float = 0  # renew a certificate this many seconds before it expires
+    api_names: tuple[str, ...] = ()  # names and addresses that the API server certificate must contain
 
     @property
     def etcd(self) -> member.Wish:
-        """Its member of etcd."""
+        """The desired state of the node's etcd member."""
         return member.Wish(self.name, f"https://{self.address}:2380")
 
 
 def api() -> Client:
-    """The cluster as this control plane reaches it."""
+    """Return an admin API client for this control plane node."""
     return Client(read_kubeconfig(str(kubernetes_kubeadm.ADMIN)))
 
 
-def join(wish: Wish, kubeadm: kubernetes_kubeadm.Kubeadm, etcd: Etcd, server: str) -> None:
-    """Bring this control plane into the live cluster, in the place of one of its name that lost its data.
+def join(spec: Wish, kubeadm: kubernetes_kubeadm.Kubeadm, etcd: Etcd, server: str) -> None:
+    """Join this control plane node to the live cluster, replacing any node of the same name that lost its data.
 
-    Raises Failed while a member of etcd is down: with one more, a larger majority would have to answer.
+    Raises Failed while an etcd member is down, because adding a member would raise the quorum.
     """
     kubeadm.access()
     client = api()
@@ -62,89 +62,91 @@ def join(wish: Wish, kubeadm: kubernetes_kubeadm.Kubeadm, etcd: Etcd, server: st
     check_version(kubeadm.version, kubernetes_kubeadm.version_of(cluster))
     host = kubernetes_kubeadm.look()
     if host.begun in ("", kubernetes_kubeadm.RESTORE):
-        _forget(wish, etcd, client)
+        _forget(spec, etcd, client)
         kubernetes_kubeadm.clear()
-    kubeadm.join(kubeadm.identity(wish.name), server, cluster=cluster)
+    kubeadm.join(kubeadm.identity(spec.name), server, cluster=cluster)
 
 
 def registered(name: str, seconds: float) -> None:
-    """Wait until this host's kubelet has made its Node: kubeadm ends before that, and the next step asks for it.
+    """Wait until this host's kubelet has registered its Node. kubeadm returns earlier, and the next step needs it.
 
     Raises Failed.
     """
     client = Client(read_kubeconfig(str(kubernetes_kubeadm.KUBELET)))
 
-    def look() -> str:
+    def poll() -> str:
         try:
-            return "" if client.get(f"/api/v1/nodes/{name}") else "the cluster doesn't know it"
+            return "" if client.get(f"/api/v1/nodes/{name}") else "the node is not registered"
         except Failed as failure:
             return str(failure)
 
-    reason = until(look, seconds, 0.5)
+    reason = until(poll, seconds, 0.5)
     if reason:
-        raise Failed(f"{name} has joined, and {seconds:g} s later: {reason}; journalctl -u kubelet may tell more")
+        raise Failed(f"{name} joined, but after {seconds:g} s: {reason}; see journalctl -u kubelet")
 
 
-def _forget(wish: Wish, etcd: Etcd, client: Client) -> None:
-    """Take an earlier host of this name out of etcd and of the cluster."""
+def _forget(spec: Wish, etcd: Etcd, client: Client) -> None:
+    """Remove the stale etcd member and Node of a previous host with this name."""
     live = etcd.members()
-    silent = [key for key, answer in etcd.statuses(live).items() if not isinstance(answer, Status)]
-    member.check_join(wish.etcd, live, silent)
-    left_behind = member.stale(wish.etcd, live, silent)
-    if left_behind:
-        etcd.remove(left_behind.id)
-    if client.get(f"/api/v1/nodes/{wish.name}"):
-        client.request("DELETE", f"/api/v1/nodes/{wish.name}")
+    unreachable = [key for key, status in etcd.statuses(live).items() if not isinstance(status, Status)]
+    member.check_join(spec.etcd, live, unreachable)
+    stale_member = member.stale(spec.etcd, live, unreachable)
+    if stale_member:
+        etcd.remove(stale_member.id)
+    if client.get(f"/api/v1/nodes/{spec.name}"):
+        client.request("DELETE", f"/api/v1/nodes/{spec.name}")
 
 
 def check_version(own: str, cluster: str) -> None:
-    """Raise Failed when this host's programs don't fit the cluster that it is to join."""
+    """Raise Failed if this host's Kubernetes version differs from that of the cluster it is joining."""
     if cluster and own != cluster:
         raise Failed(
-            f"this host has kubeadm and kubelet {own}, and the cluster has {cluster}. Upgrade the cluster first "
-            f"(holdfast upgrade kubernetes), or join with a lock file that has {cluster} (mirror_lock)"
+            f"this host has kubeadm and kubelet {own}, but the cluster runs {cluster}. Upgrade the cluster first "
+            f"(holdfast upgrade kubernetes), or join with a lock file that pins {cluster} (mirror_lock)"
         )
 
 
 def old(report: str, seconds: float) -> list[str]:
-    """Certificates that have less than so many seconds to live, by `kubeadm certs check-expiration -o json`."""
+    """Return the certificates that expire within `seconds`, from `kubeadm certs check-expiration -o json`."""
     return [
-        one["name"]
-        for one in json.loads(report)["certificates"]
-        if not one["missing"] and not one["externallyManaged"] and one["residualTime"] < seconds
+        certificate["name"]
+        for certificate in json.loads(report)["certificates"]
+        if not certificate["missing"] and not certificate["externallyManaged"] and certificate["residualTime"] < seconds
     ]
 
 
 def unnamed(certificate: Path, names: Collection[str]) -> list[str]:
-    """The names and addresses that a certificate does not have (RFC 5280, subjectAltName)."""
+    """Return the names and addresses that are missing from a certificate (RFC 5280, subjectAltName)."""
     if not names:
         return []
     text = run(["openssl", "x509", "-in", str(certificate), "-noout", "-ext", "subjectAltName"]).out
-    found = {spelled(one.lower()) for one in re.findall(r"(?:DNS|IP Address):([^,\s]+)", text)}
-    return [name for name in names if spelled(name.lower()) not in found]
+    present = {spelled(entry.lower()) for entry in re.findall(r"(?:DNS|IP Address):([^,\s]+)", text)}
+    return [name for name in names if spelled(name.lower()) not in present]
 
 
-def renew(kubeadm: kubernetes_kubeadm.Kubeadm, pods: static.Pods, wish: Wish) -> None:
-    """Renew all certificates of this control plane, and start anew who reads them once."""
+def renew(kubeadm: kubernetes_kubeadm.Kubeadm, pods: static.Pods, spec: Wish) -> None:
+    """Renew all certificates of this control plane node, and restart the static pods, which read them only once."""
     with static.beginning():
         kubeadm("certs", "renew", "all")
         trust.embed(trust.KUBECONFIGS, trust.CA.read_text(encoding="utf-8"))
-        pods.renew(static.present(), wish.timeout)
+        pods.renew(static.present(), spec.timeout)
 
 
-def keep_kubelet(wish: Wish, client: Client, *, check: bool) -> list[str]:
-    """Let the kubelet of this control plane follow the authorities, and approve what it wants to serve with."""
+def keep_kubelet(spec: Wish, client: Client, *, check: bool) -> list[str]:
+    """Reconcile this control plane node's kubelet with the CA bundle, and approve its serving certificate."""
     authorities = trust.CA.read_text(encoding="utf-8")
-    steps = trust.keep_kubelet(authorities, wish.timeout, check=check)
+    steps = trust.keep_kubelet(authorities, spec.timeout, check=check)
     if steps and not check:
-        serving.insist(client, authorities, [wish.name], wish.timeout)
+        serving.insist(client, authorities, [spec.name], spec.timeout)
     return steps
 
 
 @dataclass
 class Outcome:
-    """What a run has done, or would do: steps in words, and triples of (path, before, after) for the difference;
-    `halted`: why nothing else may be changed now."""
+    """The changes that a run made or would make.
+
+    steps: a description of each; diff: (path, before, after) tuples; halted: why no further changes are allowed now.
+    """
 
     steps: list[str]
     diff: list[tuple[str, str, str]]
@@ -152,7 +154,7 @@ class Outcome:
 
 
 def shown(outcome: Outcome) -> list[dict[str, str]]:
-    """The difference as Ansible shows it."""
+    """Format the outcome as an Ansible diff."""
     return [
         {"before_header": path, "after_header": path, "before": before, "after": after}
         for path, before, after in outcome.diff
@@ -160,51 +162,51 @@ def shown(outcome: Outcome) -> list[dict[str, str]]:
 
 
 def keep(
-    wish: Wish,
+    spec: Wish,
     kubeadm: kubernetes_kubeadm.Kubeadm,
     adapter: guard.Adapter,
     lock: Lock,
     *,
     check: bool,
 ) -> Outcome:
-    """Bring a control plane's certificates, static pods and kubelet, and what kubeadm keeps, to the configuration.
+    """Reconcile a control plane node's certificates, static pods and kubelet, and kubeadm's in-cluster configuration.
 
-    One control plane at a time: the lock is the cluster's, and etcd is asked whether it can spare a member. In the
-    middle of an upgrade an older kubeadm must not undo what is done, so it changes nothing then. Raises Failed.
+    Nodes change one at a time, under the cluster lock and only if etcd can spare a member. Nothing is changed during
+    an unfinished upgrade, which an older kubeadm would otherwise revert. Raises Failed.
     """
     client = api()
-    pods = static.Pods(client, wish.name)
+    pods = static.Pods(client, spec.name)
     outcome = Outcome([], [])
-    begun = static.begun()
-    if begun == static.BUSY:
-        outcome.halted = "another run starts its static pods anew, and has the word until that ends"
+    restart_state = static.begun()
+    if restart_state == static.BUSY:
+        outcome.halted = "another run is restarting the static pods; nothing is changed until it finishes"
         return outcome
-    if begun and not check:
+    if restart_state and not check:
         static.put_back()
-    new = unnamed(trust.LEAVES[trust.CA], wish.api_names)
-    if new:  # the API server reads its certificate again by itself
-        outcome.steps.append(f"certify {', '.join(new)}")
+    absent_names = unnamed(trust.LEAVES[trust.CA], spec.api_names)
+    if absent_names:  # the API server reloads its certificate automatically
+        outcome.steps.append(f"certify {', '.join(absent_names)}")
         if not check:
             kubeadm.certify("apiserver")
-    aged = old(kubeadm("certs", "check-expiration", "-o", "json").out, wish.renew_before) or trust.outdated()
-    if aged:
-        outcome.steps.append(f"renew {', '.join(aged)}")
+    to_renew = old(kubeadm("certs", "check-expiration", "-o", "json").out, spec.renew_before) or trust.outdated()
+    if to_renew:
+        outcome.steps.append(f"renew {', '.join(to_renew)}")
         if not check:
-            stop = guard.Stop(wish.name, timeout=wish.timeout)
-            guard.stop(adapter, lock, stop, lambda: renew(kubeadm, pods, wish))
-    runs = static.tag(static.present()["kube-apiserver"])
-    if {runs, version(client)} - {"", kubeadm.version}:
+            stop = guard.Stop(spec.name, timeout=spec.timeout)
+            guard.stop(adapter, lock, stop, lambda: renew(kubeadm, pods, spec))
+    running_version = static.tag(static.present()["kube-apiserver"])
+    if {running_version, version(client)} - {"", kubeadm.version}:
         outcome.halted = (
-            f"an upgrade was cut off: the API server here has {runs}, kubeadm {kubeadm.version}. Nothing of the "
-            "control plane is changed until `holdfast upgrade kubernetes` has ended"
+            f"an upgrade was interrupted: this API server runs {running_version}, but kubeadm is {kubeadm.version}. "
+            "The control plane is left unchanged until `holdfast upgrade kubernetes` completes"
         )
         return outcome
-    trusting = trust.embed(trust.KUBECONFIGS, trust.CA.read_text(encoding="utf-8"), check=check)
-    outcome.steps += [f"trust other authorities in {name}" for name in trusting]
-    replace(wish, kubeadm, pods, adapter, lock, outcome=outcome, check=check)
-    outcome.steps += keep_kubelet(wish, client, check=check)
+    updated = trust.embed(trust.KUBECONFIGS, trust.CA.read_text(encoding="utf-8"), check=check)
+    outcome.steps += [f"trust other authorities in {name}" for name in updated]
+    replace(spec, kubeadm, pods, adapter, lock, outcome=outcome, check=check)
+    outcome.steps += keep_kubelet(spec, client, check=check)
     declared = kubeadm.declared()
-    stored = kubernetes_kubeadm.uploaded(client)  # another control plane may have done it by now
+    stored = kubernetes_kubeadm.uploaded(client)  # another control plane node may have uploaded it by now
     if stored.strip() != declared.strip():
         outcome.steps.append("upload the configuration")
         outcome.diff.append(("ConfigMap kube-system/kubeadm-config", stored, declared))
@@ -214,7 +216,7 @@ def keep(
 
 
 def version(client: Client) -> str:
-    """The version of the cluster; empty when no API server answers: new manifests may be what it lacks."""
+    """Return the cluster version, or empty if no API server responds, since new manifests may be the fix."""
     try:
         return kubernetes_kubeadm.cluster_version(client)
     except Unreachable:
@@ -231,9 +233,9 @@ def replace(
     outcome: Outcome,
     check: bool,
 ) -> None:
-    """Bring a control plane's static pods to what kubeadm would write today, under guard. Raises Failed."""
-    cut_off = static.begun() == static.CUT_OFF
-    if cut_off and not check:
+    """Replace static pods whose manifests differ from what kubeadm would write now, under the guard. Raises Failed."""
+    interrupted = static.begun() == static.CUT_OFF
+    if interrupted and not check:
         static.put_back()
     before = static.present()
     changed = static.changes(before, static.wanted(kubeadm))
@@ -241,16 +243,16 @@ def replace(
         refusal = etcd_versions.refusal(static.tag(before["etcd"]), static.tag(changed["etcd"]))
         if refusal:
             raise Failed(refusal)
-    renewed = {**before, **changed} if cut_off else changed
-    outcome.steps += [f"replace {pod}" if pod in changed else f"start {pod} anew" for pod in renewed]
+    to_restart = {**before, **changed} if interrupted else changed
+    outcome.steps += [f"replace {pod}" if pod in changed else f"start {pod} anew" for pod in to_restart]
     outcome.diff += [(f"{kubernetes_kubeadm.MANIFESTS}/{pod}.yaml", before[pod], text) for pod, text in changed.items()]
     if changed:
         insist("new static pods", lambda: program.refusals(changed))
-    if renewed and not check:
-        stop = guard.Stop(wish.name, leader="etcd" in renewed, timeout=wish.timeout)
+    if to_restart and not check:
+        stop = guard.Stop(wish.name, leader="etcd" in to_restart, timeout=wish.timeout)
 
-        def act() -> None:
+        def restart_pods() -> None:
             with static.beginning():
-                pods.renew(renewed, wish.timeout)
+                pods.renew(to_restart, wish.timeout)
 
-        guard.stop(adapter, lock, stop, act)
+        guard.stop(adapter, lock, stop, restart_pods)

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Labels, annotations and taints of nodes: what is declared is there, what was declared goes, that of others stays."""
+"""Reconcile node labels, annotations and taints: set declared ones, remove undeclared ones, keep unmanaged ones."""
 
 from __future__ import annotations
 
@@ -18,31 +18,31 @@ from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes.clie
 Object = dict[str, Any]
 Taint = dict[str, str]
 
-#: The owner of the fields that are declared; one of its own, so that sets of objects and nodes don't mix.
+#: The field manager for nodes, separate from the one for ApplySets so that their fields do not mix.
 MANAGER = "holdfast-nodes"
-#: Which taints are ours. The API takes their list as one field (`listType=atomic`), so its owners can't tell.
+#: Annotation that lists the managed taints. The taint list is atomic (`listType=atomic`), so managedFields cannot.
 _OURS = "platform.holdfast/taints"
 EFFECTS = ("NoSchedule", "PreferNoSchedule", "NoExecute")
-#: How often a node is tried again that somebody else writes at the same moment.
+#: Attempts per node when a concurrent write causes a conflict.
 _TRIES = 5
 
 
 class Absent(Failed):
-    """The cluster has no such node."""
+    """The node does not exist in the cluster."""
 
 
 @dataclass(frozen=True)
 class Wanted:
-    """What is declared of a node."""
+    """The declared labels, annotations and taints of a node."""
 
     labels: Mapping[str, str] = field(default_factory=dict)
     annotations: Mapping[str, str] = field(default_factory=dict)
     taints: Sequence[Taint] = ()
 
 
-def parse(given: Mapping[str, Mapping[str, Any]]) -> dict[str, Wanted]:
-    """What is declared by node. Raises Failed that names node, key and what would be right, all problems at once."""
-    problems = [problem for name, node in given.items() for problem in _problems(f"nodes.{name}", node)]
+def parse(declared: Mapping[str, Mapping[str, Any]]) -> dict[str, Wanted]:
+    """Parse the declarations by node. Raises Failed listing every problem with its node, key and fix."""
+    problems = [problem for name, node in declared.items() for problem in _problems(f"nodes.{name}", node)]
     if problems:
         raise Failed("; ".join(problems))
     return {
@@ -51,102 +51,106 @@ def parse(given: Mapping[str, Mapping[str, Any]]) -> dict[str, Wanted]:
             node.get("annotations") or {},
             [_taint(taint) for taint in node.get("taints") or []],
         )
-        for name, node in given.items()
+        for name, node in declared.items()
     }
 
 
 def _problems(where: str, node: Mapping[str, Any]) -> list[str]:
-    found = [f"{where}.{key}: is unknown; known: labels, annotations, taints" for key in node if key not in _PARTS]
+    problems = [
+        f"{where}.{key}: is unknown; valid keys: labels, annotations, taints" for key in node if key not in _PARTS
+    ]
     for part in ("labels", "annotations"):
         for key, value in (node.get(part) or {}).items():
             if not isinstance(value, str):
-                found.append(f"{where}.{part}.{key}: is {value!r}, it has to be a text; put it into quotes")
+                problems.append(f"{where}.{part}.{key}: is {value!r}, but must be a string; quote the value")
     seen = set()
-    for number, taint in enumerate(node.get("taints") or []):
-        here = f"{where}.taints[{number}]"
+    for index, taint in enumerate(node.get("taints") or []):
+        taint_path = f"{where}.taints[{index}]"
         if not taint.get("key"):
-            found.append(f"{here}.key: is missing, such as dedicated")
+            problems.append(f"{taint_path}.key: is missing; set a value such as dedicated")
         if taint.get("effect") not in EFFECTS:
-            found.append(f"{here}.effect: is {taint.get('effect')!r}; one of {', '.join(EFFECTS)}")
+            problems.append(f"{taint_path}.effect: is {taint.get('effect')!r}; use one of {', '.join(EFFECTS)}")
         if not isinstance(taint.get("value", ""), str):
-            found.append(f"{here}.value: is {taint['value']!r}, it has to be a text; put it into quotes")
+            problems.append(f"{taint_path}.value: is {taint['value']!r}, but must be a string; quote the value")
         pair = (taint.get("key"), taint.get("effect"))
         if pair in seen:
-            found.append(f"{here}: {pair[0]} with {pair[1]} is declared twice; keep one of them")
+            problems.append(f"{taint_path}: {pair[0]} with {pair[1]} is declared twice; remove the duplicate")
         seen.add(pair)
-    return found
+    return problems
 
 
 _PARTS = ("labels", "annotations", "taints")
 
 
-def _taint(given: Mapping[str, Any]) -> Taint:
-    """In the API's own spelling: no empty value."""
-    return {key: given[key] for key in ("key", "value", "effect") if given.get(key)}
+def _taint(declared: Mapping[str, Any]) -> Taint:
+    """Normalize a taint as the API does, omitting an empty value."""
+    return {key: declared[key] for key in ("key", "value", "effect") if declared.get(key)}
 
 
 def _pair(taint: Mapping[str, str]) -> tuple[str, str]:
-    """What tells one taint from another: the API allows each effect once for a key."""
+    """Return the identity of a taint. The API allows each effect once per key."""
     return taint["key"], taint["effect"]
 
 
 def taints(live: Mapping[str, Any], wanted: Wanted) -> list[Taint]:
-    """The node's taints as they should be: those of others, in their order, then ours."""
+    """Return the node's desired taints: unmanaged ones in their current order, then the declared ones."""
     declared = {_pair(taint): taint for taint in wanted.taints}
-    ours = {tuple(pair) for pair in json.loads((live["metadata"].get("annotations") or {}).get(_OURS, "[]"))}
-    found = (live.get("spec") or {}).get("taints") or []
-    here = {_pair(taint): taint for taint in found}
-    kept = [taint for taint in found if _pair(taint) not in declared and _pair(taint) not in ours]
-    # One that somebody else has set in the meantime with the same key, effect and value keeps its time.
-    mine = [
-        here[pair] if pair in here and here[pair].get("value", "") == taint.get("value", "") else taint
+    managed = {tuple(pair) for pair in json.loads((live["metadata"].get("annotations") or {}).get(_OURS, "[]"))}
+    current = (live.get("spec") or {}).get("taints") or []
+    current_by_id = {_pair(taint): taint for taint in current}
+    kept = [taint for taint in current if _pair(taint) not in declared and _pair(taint) not in managed]
+    # An existing taint with the same key, effect and value keeps its timestamp, even if someone else set it.
+    own = [
+        current_by_id[pair]
+        if pair in current_by_id and current_by_id[pair].get("value", "") == taint.get("value", "")
+        else taint
         for pair, taint in declared.items()
     ]
-    return [*kept, *mine]
+    return [*kept, *own]
 
 
 def taints_patch(live: Mapping[str, Any], wanted: Wanted) -> Object | None:
-    """What makes the taints so, and remembers which are ours, in one request; None when all is as it should be.
+    """Return one patch that sets the taints and records the managed ones; None if nothing needs to change.
 
-    It names the version of the node, so that the API refuses it when somebody else has written meanwhile.
+    The patch includes the node's resourceVersion, so the API rejects it after a concurrent write.
     """
     metadata = live["metadata"]
-    ours = json.dumps(sorted(_pair(taint) for taint in wanted.taints)) if wanted.taints else None
-    should = taints(live, wanted)
-    if should == ((live.get("spec") or {}).get("taints") or []) and ours == (metadata.get("annotations") or {}).get(
+    managed = json.dumps(sorted(_pair(taint) for taint in wanted.taints)) if wanted.taints else None
+    desired = taints(live, wanted)
+    if desired == ((live.get("spec") or {}).get("taints") or []) and managed == (metadata.get("annotations") or {}).get(
         _OURS
     ):
         return None
-    noted = {"resourceVersion": metadata["resourceVersion"], "annotations": {_OURS: ours}}
-    return {"metadata": noted, "spec": {"taints": should or None}}
+    patch_metadata = {"resourceVersion": metadata["resourceVersion"], "annotations": {_OURS: managed}}
+    return {"metadata": patch_metadata, "spec": {"taints": desired or None}}
 
 
 def manifest(live: Mapping[str, Any], wanted: Wanted) -> Object:
-    """What is applied of labels and annotations. The UID keeps the API from making a node that is not there."""
+    """Return the manifest that applies labels and annotations. The UID prevents it from creating a missing node."""
     metadata = {name: live["metadata"][name] for name in ("name", "uid")}
     declared = {"labels": dict(wanted.labels), "annotations": dict(wanted.annotations)}
     return {"apiVersion": "v1", "kind": "Node", "metadata": {**metadata, **declared}}
 
 
 def owned(live: Mapping[str, Any], part: str) -> set[str]:
-    """The labels or annotations that were declared here before: the API keeps whose each one is.
+    """Return the labels or annotations that this module applied earlier, according to managedFields.
 
     Source: https://kubernetes.io/docs/reference/using-api/server-side-apply/#managers
     """
-    found: set[str] = set()
+    names: set[str] = set()
     for entry in live["metadata"].get("managedFields") or ():
         if entry.get("manager") == MANAGER and entry.get("operation") == "Apply":
             fields = (entry.get("fieldsV1") or {}).get("f:metadata", {}).get(f"f:{part}", {})
-            found |= {name.removeprefix("f:") for name in fields if name.startswith("f:")}
-    return found
+            names |= {name.removeprefix("f:") for name in fields if name.startswith("f:")}
+    return names
 
 
 def shown(node: Mapping[str, Any], live: Mapping[str, Any], wanted: Wanted) -> Object:
-    """What this module is about, of a node: what others write at the same moment is none of it."""
+    """Return the parts of a node that this module manages, ignoring what others write concurrently."""
 
     def part(name: str, declared: Mapping[str, str]) -> dict[str, str]:
-        ours = owned(live, name) | set(declared)
-        return {key: value for key, value in (node["metadata"].get(name) or {}).items() if key in ours}
+        managed = owned(live, name) | set(declared)
+        return {key: value for key, value in (node["metadata"].get(name) or {}).items() if key in managed}
 
     return {
         "labels": part("labels", wanted.labels),
@@ -156,18 +160,18 @@ def shown(node: Mapping[str, Any], live: Mapping[str, Any], wanted: Wanted) -> O
 
 
 def reconcile(client: Client, name: str, wanted: Wanted, *, check: bool) -> tuple[Object, Object]:
-    """Bring one node to what is declared; what it showed before and shows afterwards. Raises Absent and Failed."""
+    """Reconcile one node and return its state before and after. Raises NodeNotFoundError and Failed."""
     tries = _TRIES
     while True:
         live = client.get(f"/api/v1/nodes/{name}")
         if live is None:
-            raise Absent(f"{name}: the cluster has no node of this name")
+            raise Absent(f"{name}: no such node in the cluster")
         try:
             return shown(live, live, wanted), _written(client, live, wanted, check=check)
-        except Refused as refusal:
+        except Refused as error:
             tries -= 1
-            if refusal.status != http.client.CONFLICT or not tries:
-                raise Failed(f"{name}: {refusal}") from refusal
+            if error.status != http.client.CONFLICT or not tries:
+                raise Failed(f"{name}: {error}") from error
 
 
 def _written(client: Client, live: Mapping[str, Any], wanted: Wanted, *, check: bool) -> Object:

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The programs of static pods, run out of their images: whether one takes its flags is tried before anything stops."""
+"""Run static pod binaries from their images, to validate new flags before anything is stopped."""
 
 from __future__ import annotations
 
@@ -15,11 +15,11 @@ from ansible_collections.holdfast.platform.plugins.module_utils._artifact import
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed, run
 from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes import static
 
-#: What a flag looks like in a manifest that kubeadm writes.
+#: A flag in a manifest written by kubeadm.
 _FLAG = re.compile(r"(?m)^    - (--[\w-]+)(?:=(.*))?$")
 
-#: What a program is told so that it ends when it has judged all of its flags, and what it says then. The scheduler is
-#: not asked: it may have its way to the cluster from a file, and would begin to work.
+#: For each binary, a flag override that makes it exit after validating all flags, and the error it then prints. The
+#: scheduler is not tested: it may get its kubeconfig from a configuration file, and would start scheduling.
 _NOWHERE = "/nowhere"
 _TRIALS = {
     "kube-apiserver": ("--etcd-servers", "", "--etcd-servers must be specified"),
@@ -29,72 +29,72 @@ _TRIALS = {
 
 @dataclass(frozen=True)
 class Program:
-    """A static pod's program: the reference of its image, and its flags."""
+    """A static pod's binary: its image reference and flags."""
 
     image: str
     flags: Mapping[str, str]
 
     @classmethod
     def of(cls, manifest: str) -> Program:
-        """Read a manifest as kubeadm writes it. Raises Failed."""
+        """Parse a manifest written by kubeadm. Raises Failed."""
         image = static.image(manifest)
         if not image:
-            raise Failed("the manifest of a static pod names no image; run the site")
+            raise Failed("a static pod manifest has no image; deploy the site")
         return cls(image, {name: value.strip('"') for name, value in _FLAG.findall(manifest)})
 
     def there(self) -> bool:
-        """Whether containerd has its image; one of another registry comes when it is started."""
+        """Return whether containerd has the image. An image from another registry is pulled when the pod starts."""
         return bool(run([*images.CTR, "images", "ls", "--quiet", f"name=={self.image}"]).out.strip())
 
     def mount(self, place: Path, name: str) -> Path:
-        """Mount its image at a directory, and find the program there. Raises Failed."""
+        """Mount the image on a directory and return the path of the binary. Raises Failed."""
         run([*images.CTR, "images", "mount", self.image, str(place)])
-        found = next((path for path in place.glob("usr/**/" + name) if path.is_file()), None)
-        if found is None:
-            raise Failed(f"{self.image} has no program {name}")
-        return found
+        binary_path = next((path for path in place.glob("usr/**/" + name) if path.is_file()), None)
+        if binary_path is None:
+            raise Failed(f"{self.image} does not contain the binary {name}")
+        return binary_path
 
 
 def unmount(place: Path) -> None:
-    """Take an image away from a directory."""
+    """Unmount an image from a directory."""
     run([*images.CTR, "images", "unmount", "--rm", str(place)], check=False)
 
 
 def arguments(flags: Mapping[str, str]) -> list[str]:
-    """Flags as a program takes them."""
+    """Format flags as command-line arguments."""
     return [f"{flag}={value}" if value else flag for flag, value in flags.items()]
 
 
 def refusals(manifests: Mapping[str, str]) -> list[str]:
-    """Say which flags of new manifests (by pod) their programs refuse. Nothing is started that would serve."""
-    found = []
+    """Return the flag errors in new manifests, passed by pod name. No server is started."""
+    errors = []
     for pod, (flag, value, expected) in _TRIALS.items():
         program = Program.of(manifests[pod]) if pod in manifests else None
         if program and program.there():
-            flags = {name: given for name, given in program.flags.items() if name != flag}
+            flags = {name: flag_value for name, flag_value in program.flags.items() if name != flag}
             reason = objection(_try(pod, program, {**flags, **({flag: value} if value else {})}), expected)
-            found += [f"{pod} refuses its flags: {reason}"] if reason else []
-    return found
+            errors += [f"{pod} rejects its flags: {reason}"] if reason else []
+    return errors
 
 
 def _try(name: str, program: Program, flags: Mapping[str, str]) -> str:
-    """What a program says to flags with which it ends by itself; nothing when it can't be asked."""
-    with tempfile.TemporaryDirectory(prefix="holdfast-image-") as place:
+    """Run a binary with flags that make it exit, and return its standard error; empty if it cannot be run."""
+    with tempfile.TemporaryDirectory(prefix="holdfast-image-") as directory:
         try:
-            return run([str(program.mount(Path(place), name)), *arguments(flags)], timeout=120, check=False).err
+            return run([str(program.mount(Path(directory), name)), *arguments(flags)], timeout=120, check=False).err
         except Failed:
             return ""
         finally:
-            unmount(Path(place))
+            unmount(Path(directory))
 
 
-def objection(said: str, expected: str) -> str:
-    """What a program has against its flags, out of its last words; empty when it is only what was taken away.
+def objection(output: str, expected: str) -> str:
+    """Extract a flag error from the end of a binary's output; empty if there is only the expected error.
 
-    Words of another kind are no judgement: what they mean shows when the pod starts.
+    Unrecognized output is inconclusive and ignored; any real problem appears when the pod starts.
     """
-    _, logged, error = said.rpartition(" err=")
-    text = error if logged else said.strip().rpartition("\n")[2]
+    _, logged, error = output.rpartition(" err=")
+    text = error if logged else output.strip().rpartition("\n")[2]
     if expected not in text and not text.startswith("Error: "):
         return ""
     return text.removeprefix("Error: ").replace(expected, "").strip('"<>[], \t\n')

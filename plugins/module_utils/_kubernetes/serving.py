@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Do kubelets serve with a certificate of the cluster's CA? Asked of the kubelets; and waiting until they do."""
+"""Check that kubelets serve a certificate signed by the cluster CA, and wait until they do."""
 
 from __future__ import annotations
 
@@ -21,16 +21,16 @@ from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes impo
 from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes.approve import Ask, Object
 from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes.client import Client, Refused
 
-#: Seconds that a kubelet has for a handshake, and how many are asked at once.
-#: Names and addresses that belong to each node, on control planes.
+#: The declared names and addresses of each node, installed on control plane nodes.
 DECLARED = Path("/etc/holdfast/kubernetes/nodes.json")
 
+#: Timeout in seconds for a TLS handshake with a kubelet, and the number of concurrent probes.
 _PATIENCE, _AT_ONCE = 3.0, 32
 
 
 @dataclass(frozen=True)
 class Look:
-    """What kubelets answered, by node: what they lack, such as a trusted certificate, or why they are silent."""
+    """Kubelet probe results by node. lacking: certificate problems; silent: why a kubelet is unreachable."""
 
     lacking: Mapping[str, str] = field(default_factory=dict)
     silent: Mapping[str, str] = field(default_factory=dict)
@@ -38,7 +38,7 @@ class Look:
 
 @dataclass(frozen=True)
 class Settled:
-    """Nodes whose requests were approved, why others are undecided by request, and what the last look showed."""
+    """The nodes whose CSRs were approved, the reason for each pending CSR, and the last probe results."""
 
     approved: list[str]
     left: dict[str, str]
@@ -54,78 +54,78 @@ def settle(
     check: bool = False,
     clock: Clock = REAL,
 ) -> Settled:
-    """Approve what fits until no node that answers lacks anything, or seconds are over.
+    """Approve valid CSRs until every reachable kubelet has a trusted certificate, or the timeout expires.
 
-    Kubelets ask for a certificate within seconds of their start. One that is silent is not waited for.
+    Kubelets request a certificate within seconds of starting. Unreachable kubelets are not waited for.
     """
     approved: set[str] = set()
-    end = clock.now() + seconds
+    deadline = clock.now() + seconds
     while True:
-        new, left = approve.approve(ask, identities, check=check)
+        new, pending = approve.approve(ask, identities, check=check)
         approved.update(new)
-        seen = look()
-        if check or not seen.lacking or clock.now() >= end:
-            return Settled(sorted(approved), left, seen)
+        results = look()
+        if check or not results.lacking or clock.now() >= deadline:
+            return Settled(sorted(approved), pending, results)
         clock.sleep(1)
 
 
 def insist(client: Client, authorities: str, names: Iterable[str], seconds: float) -> None:
-    """Approve what kubelets want to serve with, until all of them do so with a certificate of these authorities (PEM).
+    """Approve serving CSRs until all these kubelets serve a certificate signed by one of these CAs (PEM).
 
-    Runs on a control plane, by what is declared there of the nodes. Raises Failed, also for kubelets that are silent.
+    Runs on a control plane node and uses its list of declared nodes. Raises Failed, also for unreachable kubelets.
     """
     paths = [f"/api/v1/nodes/{name}" for name in names]
     declared = json.loads(DECLARED.read_text(encoding="utf-8"))
 
-    def every() -> Look:
-        seen = look([node for path in paths if (node := client.get(path))], authorities)
-        return Look({**seen.lacking, **seen.silent})
+    def probe_all() -> Look:
+        results = look([node for path in paths if (node := client.get(path))], authorities)
+        return Look({**results.lacking, **results.silent})
 
-    settled = settle(by_client(client), every, declared, seconds)
-    if settled.look.lacking:
-        reasons = [f"{name}: {reason}" for name, reason in sorted(settled.look.lacking.items())]
-        undecided = [f"the request {name} {reason}" for name, reason in settled.left.items()]
-        raise Failed(f"kubelets don't serve as they should after {seconds:g} s: {'; '.join(reasons + undecided)}")
+    result = settle(by_client(client), probe_all, declared, seconds)
+    if result.look.lacking:
+        reasons = [f"{name}: {reason}" for name, reason in sorted(result.look.lacking.items())]
+        pending = [f"CSR {name} is pending: {reason}" for name, reason in result.left.items()]
+        raise Failed(f"kubelets do not serve a trusted certificate after {seconds:g} s: {'; '.join(reasons + pending)}")
 
 
 def by_client(client: Client) -> Ask:
-    """Requests by a client of ours."""
+    """Return a function that sends the approver's requests through an API client."""
 
-    def ask(method: str, path: str, body: Any) -> Object | None:
+    def send(method: str, path: str, body: Any) -> Object | None:
         try:
             return client.request(method, path, body)
-        except Refused as refusal:
-            if refusal.status in (http.client.CONFLICT, http.client.NOT_FOUND):
+        except Refused as error:
+            if error.status in (http.client.CONFLICT, http.client.NOT_FOUND):
                 return None
             raise
 
-    return ask
+    return send
 
 
 def endpoint(node: Mapping[str, Any]) -> tuple[str, int] | None:
-    """Where a node's kubelet serves, as the API server and others find it; None when it has not said so yet."""
+    """Return the address and port at which clients reach a node's kubelet; None if not reported yet."""
     status = node.get("status") or {}
-    addresses = [one["address"] for one in status.get("addresses", ()) if one["type"] == "InternalIP"]
+    addresses = [entry["address"] for entry in status.get("addresses", ()) if entry["type"] == "InternalIP"]
     port = ((status.get("daemonEndpoints") or {}).get("kubeletEndpoint") or {}).get("Port", 10250)
     return (addresses[0], port) if addresses else None
 
 
 def look(nodes: Iterable[Mapping[str, Any]], ca: str) -> Look:
-    """Ask the kubelets of nodes of the API; ca in PEM."""
+    """Probe the kubelets of these Node objects. ca: the CA bundle in PEM."""
     context = ssl.create_default_context(cadata=ca)
-    found = list(nodes)
+    node_list = list(nodes)
     with ThreadPoolExecutor(_AT_ONCE) as pool:
-        answers = list(pool.map(lambda node: _answer(endpoint(node), context), found))
-    names = [node["metadata"]["name"] for node in found]
-    lacking = {name: reason for name, (there, reason) in zip(names, answers) if there and reason}
-    silent = {name: reason for name, (there, reason) in zip(names, answers) if not there}
-    return Look(lacking, silent)
+        results = list(pool.map(lambda node: _answer(endpoint(node), context), node_list))
+    names = [node["metadata"]["name"] for node in node_list]
+    untrusted = {name: reason for name, (reachable, reason) in zip(names, results) if reachable and reason}
+    unreachable = {name: reason for name, (reachable, reason) in zip(names, results) if not reachable}
+    return Look(untrusted, unreachable)
 
 
 def _answer(place: tuple[str, int] | None, context: ssl.SSLContext) -> tuple[bool, str]:
-    """Whether a kubelet is there, and why it can't be trusted."""
+    """Return whether a kubelet is reachable, and why its certificate is not trusted."""
     if place is None:
-        return False, "it has not told its address yet"
+        return False, "the node has not reported its address yet"
     try:
         with socket.create_connection(place, timeout=_PATIENCE) as connection:
             try:
@@ -133,7 +133,7 @@ def _answer(place: tuple[str, int] | None, context: ssl.SSLContext) -> tuple[boo
                     return True, ""
             except ssl.SSLCertVerificationError as error:
                 return True, error.verify_message
-            except OSError:  # without a certificate a kubelet ends the handshake
-                return True, "it has none yet"
+            except OSError:  # a kubelet without a certificate aborts the handshake
+                return True, "no certificate has been issued yet"
     except OSError as error:
         return False, str(error)

@@ -1,10 +1,10 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The static pods of a control plane: what kubeadm would write for the configuration, what is there, and the change.
+"""Control plane static pods: compare their manifests with what kubeadm would write, and replace them.
 
-kubeadm writes manifests when it founds, joins and upgrades, and never again. What it would write today is asked of a
-dry run of its own phases, so a changed flag lands without knowledge of kubeadm's templates here.
+kubeadm writes manifests only during init, join and upgrade. The desired manifests come from a dry run of its phases, so
+a changed flag takes effect without this module knowing kubeadm's templates.
 """
 
 from __future__ import annotations
@@ -35,34 +35,34 @@ from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes.kube
     Kubeadm,
 )
 
-#: In the order in which they change: who is asked by the others first.
+#: In update order: dependencies first.
 PODS = ("etcd", "kube-apiserver", "kube-controller-manager", "kube-scheduler")
 
-#: Names of their processes, as the kernel cuts them (15 characters).
+#: Their process names, which the kernel truncates to 15 characters.
 PROCESSES = {pod: pod[:15] for pod in PODS}
 
-#: Where manifests are while their pods must not run.
+#: Holds the manifests of stopped pods.
 ASIDE = STOPPED
 
-#: The unit that runs them.
+#: The systemd unit that runs the pods.
 KUBELET = "kubelet.service"
 
-#: There while static pods begin anew. Who sees to it holds a lock on it, which ends with the process.
+#: Exists while static pods restart. The process that restarts them holds a lock on it, released when it exits.
 BEGINNING = KUBERNETES / "holdfast-beginning"
 BUSY, CUT_OFF = "busy", "cut off"
 
-#: What etcd reads at its first start only, and kubeadm knows then only.
+#: Flags that etcd reads only at its first start, and whose values kubeadm knows only then.
 _FIRST = re.compile(r"(?m)^ *- --initial-cluster(?:-state)?=.*\n")
 
 _IMAGE = re.compile(r"(?m)^ *image: (\S+)$")
-#: Seconds after which a kubelet that has begun anew has looked at its pods: it looks every ten.
+#: Seconds after which a restarted kubelet has synced its pods; it does so every ten seconds.
 _QUIET = 20
 
 _POD = "/api/v1/namespaces/kube-system/pods"
 
 
 def wanted(kubeadm: Kubeadm) -> dict[str, str]:
-    """The manifests that kubeadm would write on this host, by pod. Raises Failed."""
+    """Return the manifests that kubeadm would write on this host, by pod. Raises Failed."""
     with tempfile.TemporaryDirectory(prefix="holdfast-kubeadm-") as directory:
         env = {"KUBEADM_INIT_DRYRUN_DIR": directory}
         kubeadm("init", "phase", "control-plane", "all", "--dry-run", env=env)
@@ -71,47 +71,48 @@ def wanted(kubeadm: Kubeadm) -> dict[str, str]:
 
 
 def present() -> dict[str, str]:
-    """The manifests that are there, by pod; empty for one that is not."""
+    """Return the current manifests by pod; empty for a missing one."""
     files = {pod: MANIFESTS / f"{pod}.yaml" for pod in PODS}
     return {pod: file.read_text(encoding="utf-8") if file.is_file() else "" for pod, file in files.items()}
 
 
 def image(manifest: str) -> str:
-    """The reference of a manifest's image; empty when there is none."""
-    found = _IMAGE.search(manifest)
-    return found[1] if found else ""
+    """Return a manifest's image reference; empty if there is none."""
+    match = _IMAGE.search(manifest)
+    return match[1] if match else ""
 
 
 def tag(manifest: str) -> str:
-    """The tag of a manifest's image, which is a version; empty when there is none."""
+    """Return the version tag of a manifest's image; empty if there is none."""
     return image(manifest).rpartition(":")[2]
 
 
 def begun_with(manifest: str, first: str) -> str:
-    """A manifest of etcd that tells its first start something else: whole lines, with a flag each."""
-    place = _FIRST.search(manifest)
-    return manifest[: place.start()] + first + _FIRST.sub("", manifest[place.start() :]) if place else manifest
+    """Return an etcd manifest with its initial cluster flags replaced by the given lines, one flag per line."""
+    match = _FIRST.search(manifest)
+    return manifest[: match.start()] + first + _FIRST.sub("", manifest[match.start() :]) if match else manifest
 
 
 def changes(before: Mapping[str, str], after: Mapping[str, str]) -> dict[str, str]:
-    """The manifests that have to be written, by pod. How a member of etcd first started stays as it is told there."""
-    found = {}
+    """Return the manifests that must be written, by pod. etcd keeps its existing initial cluster flags."""
+    changed = {}
     for pod in PODS:
         text = after[pod]
         if pod == "etcd" and before[pod]:
             text = begun_with(text, "".join(_FIRST.findall(before[pod])))
         if text != before[pod]:
-            found[pod] = text
-    return found
+            changed[pod] = text
+    return changed
 
 
 def stop(pods: Sequence[str], seconds: float, *, kill: bool = False) -> None:
-    """Take pods' manifests away and wait until their processes are gone. Raises Failed.
+    """Move the pods' manifests aside and wait until their processes exit. Raises Failed.
 
-    The processes tell: the kubelet of a control plane can't say so without its own API server. kill: for what is thrown
-    away. Its end is not waited for, an API server takes half a minute; and the kubelet ends before it, until `restart`:
-    it may have waited for the API for minutes, and would start the pods that it knew. No other run may start either of
-    them until `release`.
+    Processes are checked directly because a control plane kubelet cannot report without its own API server.
+
+    kill: for pods whose state is discarded. Skips the graceful shutdown, which takes an API server 30 seconds. The
+    kubelet is stopped first, until `restart`: it may have been waiting minutes for the API and would start the pods it
+    had cached. No other run may start the kubelet or the pods until `release`.
     """
     if kill:
         alone.hold("kubernetes", [KUBELET])
@@ -124,58 +125,58 @@ def stop(pods: Sequence[str], seconds: float, *, kill: bool = False) -> None:
             manifest.replace(ASIDE / manifest.name)
 
     def running() -> list[str]:
-        found = {pod: processes(pod) for pod in pods}
-        ids = [process for one in found.values() for process in one]
+        pids_by_pod = {pod: processes(pod) for pod in pods}
+        ids = [process for pids in pids_by_pod.values() for process in pids]
         if ids and kill:
             run(["kill", "-KILL", *ids], check=False)
-        return [pod for pod, one in found.items() if one]
+        return [pod for pod, pids in pids_by_pod.items() if pids]
 
-    left = until(running, seconds, 1)
-    if left:
-        raise Failed(f"{', '.join(left)}: still there {seconds:g} s after the manifest was taken away")
+    remaining = until(running, seconds, 1)
+    if remaining:
+        raise Failed(f"{', '.join(remaining)}: still running {seconds:g} s after the manifest was removed")
 
 
 def processes(pod: str, proc: Path = Path("/proc")) -> list[str]:
-    """The processes of a pod's program. Another service's of the same name, such as PostgreSQL's etcd, is none."""
-    found = run(["pgrep", "-x", PROCESSES[pod]], check=False).out.split()
-    return [process for process in found if "/kubepods" in _read(proc / process / "cgroup")]
+    """Return the PIDs of a pod's binary, excluding same-named processes outside pods, such as PostgreSQL's etcd."""
+    pids = run(["pgrep", "-x", PROCESSES[pod]], check=False).out.split()
+    return [process for process in pids if "/kubepods" in _read(proc / process / "cgroup")]
 
 
 def _read(file: Path) -> str:
     try:
         return file.read_text(encoding="utf-8")
-    except OSError:  # it has ended
+    except OSError:  # the process has exited
         return ""
 
 
 def start(pod: str) -> None:
-    """Put a pod's manifest back."""
+    """Move a pod's manifest back into place."""
     manifest = ASIDE / f"{pod}.yaml"
     if manifest.exists():
         manifest.replace(MANIFESTS / manifest.name)
 
 
 def restart(pod: str) -> None:
-    """Put a pod's manifest back, and start the kubelet that ended before the pod did."""
+    """Move a pod's manifest back and start the kubelet, which was stopped before the pod."""
     start(pod)
     run(["systemctl", "start", KUBELET])
 
 
 def release() -> None:
-    """Let other runs see to the static pods again, after `stop` with `kill`."""
+    """Allow other runs to manage the static pods again, after `stop` with `kill`."""
     BEGINNING.unlink(missing_ok=True)
     alone.release([KUBELET])
 
 
 def put_back() -> None:
-    """Put the manifests of all pods back that were taken away."""
+    """Move the manifests of all stopped pods back into place."""
     for pod in PODS:
         start(pod)
 
 
 @contextmanager
 def beginning() -> Iterator[None]:
-    """The time in which static pods begin anew."""
+    """Mark static pods as restarting for the duration of the context."""
     with BEGINNING.open("w", encoding="utf-8") as file:
         fcntl.flock(file, fcntl.LOCK_EX)
         try:
@@ -187,7 +188,7 @@ def beginning() -> Iterator[None]:
 
 
 def begun() -> str:
-    """Whether static pods begin anew: BUSY while a run sees to it, CUT_OFF when it was killed, otherwise empty."""
+    """Return BUSY while a run is restarting static pods, INTERRUPTED if that run was killed, and otherwise empty."""
     try:
         with BEGINNING.open(encoding="utf-8") as file:
             fcntl.flock(file, fcntl.LOCK_EX | fcntl.LOCK_NB)
@@ -199,97 +200,100 @@ def begun() -> str:
 
 
 class Undone(Failed):
-    """Pods did not serve with new manifests; those of before are back, and serve."""
+    """Pods did not become ready with the new manifests; the previous ones were restored and are ready."""
 
 
 class Pods:
-    """The pods of one node, as the API shows them."""
+    """The static pods of one node, as seen through the API."""
 
     def __init__(self, client: Client, node: str, clock: Clock = REAL) -> None:
-        """Keep how to ask."""
+        """Store the client, node name and clock."""
         self.client, self.node, self.clock = client, node, clock
 
     def _pod(self, pod: str) -> Object | None:
         return self.client.get(f"{_POD}/{pod}-{self.node}")
 
     def renew(self, manifests: Mapping[str, str], seconds: float) -> None:
-        """Start pods anew with these manifests, and wait until they serve.
+        """Restart pods with these manifests and wait until they are ready.
 
-        When they don't, the manifests of before come back. Raises Undone then, and Failed when nothing serves.
+        On failure, rolls back to the previous manifests and raises RolledBackError, or Failed if that fails too.
         """
         before = present()
         try:
             self._begin(manifests, seconds)
         except Failed as failure:
-            back = earlier(before, present())
-            if not back:
+            previous = earlier(before, present())
+            if not previous:
                 raise
             try:
-                self._begin(back, seconds)
-            except Failed as again:
-                raise Failed(f"{failure}\nWith the manifests of before: {again}") from failure
-            raise Undone(f"{failure}\nThe manifests of before are back, and serve: {', '.join(back)}") from failure
+                self._begin(previous, seconds)
+            except Failed as rollback_failure:
+                raise Failed(
+                    f"{failure}\nThe rollback to the previous manifests also failed: {rollback_failure}"
+                ) from failure
+            raise Undone(
+                f"{failure}\nRolled back to the previous manifests, now ready: {', '.join(previous)}"
+            ) from failure
 
     def _begin(self, manifests: Mapping[str, str], seconds: float) -> None:
-        """Start pods anew with these manifests, all at once, and wait until they serve. Raises Failed.
+        """Restart pods with these manifests, all at once, and wait until they are ready. Raises Failed.
 
-        The API server ends before etcd does. Otherwise it would wait for answers, and the kubelet for it: half a minute
-        for each pod.
+        The API server stops before etcd. Otherwise it would wait for etcd, and the kubelet for the API server: 30
+        seconds per pod.
         """
         others = [pod for pod in manifests if pod != "kube-apiserver"]
         first = ["kube-apiserver"] if len(others) < len(manifests) or "etcd" in manifests else []
         try:
             stop(first, seconds)
             stop(others, seconds)
-            ended = time.time()
+            stopped_at = time.time()
             for pod, manifest in manifests.items():
                 durable.write(ASIDE / f"{pod}.yaml", manifest, 0o600)
         finally:
             put_back()
         for pod in first + others:
-            self._wait(pod, lambda found: trouble(found) or older(found, ended), seconds)
+            self._wait(pod, lambda live: trouble(live) or older(live, stopped_at), seconds)
 
     def settle(self, seconds: float) -> None:
-        """Wait until all pods serve and none of them was started anew for a while. Raises Failed.
+        """Wait until all pods are ready and none has restarted for a while. Raises Failed.
 
-        A kubelet of another version may take a pod for another one, some seconds after it has begun itself.
+        A kubelet of a different version may treat a pod as changed and recreate it, a few seconds after starting.
         """
         seen: list[tuple[str, str]] = []
         since = self.clock.now()
 
-        def look() -> str:
+        def poll() -> str:
             nonlocal seen, since
-            found = {pod: self._pod(pod) for pod in PODS}
-            begun = [(_hash(pod), str(_began(pod))) for pod in found.values()]
+            pods = {pod: self._pod(pod) for pod in PODS}
+            begun = [(_hash(pod), str(_began(pod))) for pod in pods.values()]
             if begun != seen:
                 seen, since = begun, self.clock.now()
-            lacks = [f"{pod}: {reason}" for pod, one in found.items() if (reason := trouble(one))]
-            if not lacks and self.clock.now() - since < _QUIET:
-                return "static pods were started anew a moment ago"
-            return "; ".join(lacks)
+            problems = [f"{pod}: {reason}" for pod, live in pods.items() if (reason := trouble(live))]
+            if not problems and self.clock.now() - since < _QUIET:
+                return "static pods restarted moments ago"
+            return "; ".join(problems)
 
-        reason = self._until(look, seconds)
+        reason = self._until(poll, seconds)
         if reason:
-            raise Failed(f"the control plane of {self.node} does not serve after {seconds:g} s: {reason}")
+            raise Failed(f"the control plane on {self.node} is not ready after {seconds:g} s: {reason}")
 
-    def _until(self, look: Callable[[], str], seconds: float) -> str:
-        def patient() -> str:
+    def _until(self, poll: Callable[[], str], seconds: float) -> str:
+        def tolerant_poll() -> str:
             try:
-                return look()
-            except Unreachable as error:  # the only API server of its cluster
+                return poll()
+            except Unreachable as error:  # this is the cluster's only API server
                 return str(error)
 
-        return until(patient, seconds, 1, self.clock)
+        return until(tolerant_poll, seconds, 1, self.clock)
 
-    def _wait(self, pod: str, judge: Callable[[Object | None], str], seconds: float) -> None:
-        reason = self._until(lambda: judge(self._pod(pod)), seconds)
+    def _wait(self, pod: str, check: Callable[[Object | None], str], seconds: float) -> None:
+        reason = self._until(lambda: check(self._pod(pod)), seconds)
         if reason:
-            raise Failed(f"{pod} of {self.node} does not serve after {seconds:g} s: {reason}\n{last_words(pod)}")
+            raise Failed(f"{pod} on {self.node} is not ready after {seconds:g} s: {reason}\n{last_words(pod)}")
 
 
 def earlier(before: Mapping[str, str], after: Mapping[str, str]) -> dict[str, str]:
-    """The manifests that have to come back, by pod. An etcd that was upgraded may have written what an older one can't
-    read."""
+    """Return the manifests to roll back, by pod. An upgraded etcd is excluded: the old one may not read its data."""
     return {
         pod: text
         for pod, text in before.items()
@@ -298,28 +302,28 @@ def earlier(before: Mapping[str, str], after: Mapping[str, str]) -> dict[str, st
 
 
 def _hash(pod: Object | None) -> str:
-    """What the kubelet says of the manifest that a pod is made of."""
+    """Return the kubelet's hash of the manifest that a pod was created from."""
     return str((pod or {}).get("metadata", {}).get("annotations", {}).get("kubernetes.io/config.hash", ""))
 
 
 def trouble(pod: Object | None) -> str:
-    """Why a static pod does not serve; empty when it does."""
+    """Return why a static pod is not ready; empty if it is."""
     return "the kubelet has not started it" if pod is None else unready(pod)
 
 
 def _began(pod: Object | None) -> float:
-    """When the newest container of a pod was started (whole seconds since 1970)."""
+    """Return the start time of a pod's newest container, in whole seconds of Unix time."""
     containers = (pod or {}).get("status", {}).get("containerStatuses", ())
-    running = [one.get("state", {}).get("running", {}) for one in containers]
-    return max((moment(one["startedAt"]) for one in running if "startedAt" in one), default=0)
+    running = [entry.get("state", {}).get("running", {}) for entry in containers]
+    return max((moment(entry["startedAt"]) for entry in running if "startedAt" in entry), default=0)
 
 
 def older(pod: Object | None, than: float) -> str:
-    """Why a pod is not the one that was started after a moment (seconds since 1970); empty when it is."""
-    return "" if _began(pod) + 1 >= than else "the kubelet has not started it again"
+    """Return a reason if the pod has not restarted since the Unix time `than`; empty if it has."""
+    return "" if _began(pod) + 1 >= than else "the kubelet has not restarted it"
 
 
 def last_words(pod: str, lines: int = 5) -> str:
-    """What a pod's newest container said last."""
+    """Return the last log lines of a pod's newest container."""
     logs = sorted(Path("/var/log/containers").glob(f"{pod}-*.log"), key=lambda path: path.stat().st_mtime)
     return run(["tail", "-n", str(lines), str(logs[-1])], check=False).out if logs else ""

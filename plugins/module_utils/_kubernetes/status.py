@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The status of this host's control plane: its API server, and its etcd member."""
+"""The status of this host's control plane: its API server and etcd member."""
 
 from __future__ import annotations
 
@@ -16,10 +16,10 @@ from ansible_collections.holdfast.platform.plugins.module_utils._status.report i
 
 
 def report(guard: Mapping[str, Any], service: str) -> Report:
-    """The leader is that of the control planes' etcd, which serves on even where the API server does not."""
-    found = etcd.report(guard, service)
+    """Report the node's status. Leadership comes from etcd, which keeps serving even if the API server is down."""
+    status = etcd.report(guard, service)
     unready = member.ask(member.Ready(f"{guard['servers'][guard['name']]}/readyz", ca=CA))
-    return replace(found, serving=False, problems=[*found.problems, f"API server: {unready}"]) if unready else found
+    return replace(status, serving=False, problems=[*status.problems, f"API server: {unready}"]) if unready else status
 
 
 STATUS = {"kubernetes": report}

@@ -1,10 +1,10 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""From one version of Kubernetes to the next: what a cluster has, and the steps of one node.
+"""Kubernetes upgrades: read a cluster's versions, and run the upgrade steps for one node.
 
-API servers of all control planes come first, then what kubeadm keeps in the cluster, then kubelets: none of them is
-ever newer than an API server that it may ask (kubernetes.io, Version Skew Policy).
+All API servers are upgraded first, then kubeadm's in-cluster configuration, then the kubelets, so that no component is
+ever newer than an API server it may contact (kubernetes.io, Version Skew Policy).
 """
 
 from __future__ import annotations
@@ -32,35 +32,35 @@ from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes.clie
 
 Guarded = Optional[tuple[guard.Adapter, Lock]]
 
-#: Seconds until an API server that has just been started answers, on a slow machine.
+#: Seconds to wait for a newly started API server to respond on a slow machine.
 PATIENCE = 120
 
 _HEALTHZ = "http://127.0.0.1:10248/healthz"
 
 
 def look(client: Client, servers: Sequence[str]) -> kube_version.Look:
-    """Ask, until all API servers answer or a while is over: what was cut off may go on at one of them.
+    """Read the cluster's versions, waiting for all API servers since an interrupted run may still be restarting one.
 
-    servers: URLs of all API servers. Raises Failed when the API can't be asked at all.
+    servers: the URLs of all API servers. Raises Failed if the API cannot be queried at all.
     """
-    looks: list[kube_version.Look] = []
+    results: list[kube_version.Look] = []
 
-    def silent() -> list[str]:
-        looks.append(_look(client, servers))
-        return [url for url, version in looks[-1].servers.items() if not version]
+    def unreachable() -> list[str]:
+        results.append(_look(client, servers))
+        return [url for url, version in results[-1].servers.items() if not version]
 
-    until(silent, PATIENCE, 2)
-    return looks[-1]
+    until(unreachable, PATIENCE, 2)
+    return results[-1]
 
 
 def _look(client: Client, servers: Sequence[str]) -> kube_version.Look:
     nodes = list(client.items("/api/v1/nodes"))
     versions, removed = {}, {}
     for url in servers:
-        one = Client(replace(client.access, server=url), timeout=10, patience=5)
+        server = Client(replace(client.access, server=url), timeout=10, patience=5)
         try:
-            versions[url] = str(one.request("GET", "/version")["gitVersion"])
-            removed.update(kube_version.removed_apis(one.text("/metrics")))
+            versions[url] = str(server.request("GET", "/version")["gitVersion"])
+            removed.update(kube_version.removed_apis(server.text("/metrics")))
         except Unreachable:
             versions[url] = ""
     return kube_version.Look(
@@ -73,19 +73,20 @@ def _look(client: Client, servers: Sequence[str]) -> kube_version.Look:
 
 
 def program(version: str) -> str:
-    """The kubeadm of a version that was fetched and is not in use yet. Raises Failed when there is none."""
-    found = sorted((artifact.ROOT / "kubernetes").glob(f"{version.lstrip('v')}-*/kubeadm"))
-    if not found:
+    """Return the path of a kubeadm version that is downloaded but not active yet. Raises Failed if it is missing."""
+    candidates = sorted((artifact.ROOT / "kubernetes").glob(f"{version.lstrip('v')}-*/kubeadm"))
+    if not candidates:
         raise Failed(
-            f"kubeadm {version} is not below {artifact.ROOT}: it is fetched before a control plane is upgraded"
+            f"kubeadm {version} was not found in {artifact.ROOT}: it must be downloaded before a control plane node "
+            "is upgraded"
         )
-    return str(found[-1])
+    return str(candidates[-1])
 
 
 def cluster(kubeadm: kubernetes_kubeadm.Kubeadm) -> None:
-    """Bring what kubeadm keeps in the cluster to its version, once all API servers have it. Raises Failed.
+    """Upgrade the resources that kubeadm manages in the cluster, once all API servers are upgraded. Raises Failed.
 
-    The version in the configuration comes last, so that it tells that all of it is done.
+    The version in the configuration is updated last, so it marks this step as complete.
     """
     skipped = "--skip-phases=preflight,control-plane,upload-config"
     run([kubeadm.program, "upgrade", "apply", kubeadm.version, "--yes", skipped], timeout=300)
@@ -93,19 +94,19 @@ def cluster(kubeadm: kubernetes_kubeadm.Kubeadm) -> None:
 
 
 def node(name: str, target: str, timeout: float, guarded: Guarded, *, check: bool) -> bool:
-    """Let this node's kubelet be of the version that is linked now. Tells whether that was due. Raises Failed.
+    """Upgrade this node's kubelet to the currently linked version, and return whether it was needed. Raises Failed.
 
-    On a control plane the guard is asked, as a kubelet of another minor version starts static pods anew.
+    A control plane node needs the guard, because a kubelet of another minor version restarts the static pods.
     """
     client = Client(read_kubeconfig(str(kubernetes_kubeadm.KUBELET)))
     if not lacking(client.get(f"/api/v1/nodes/{name}"), target):
         return False
 
-    def act() -> None:
-        # What preflight asks was asked before, and the static pods are done.
+    def restart_kubelet() -> None:
+        # The preflight conditions were checked earlier, and the static pods are already upgraded.
         run(["kubeadm", "upgrade", "node", "--skip-phases=preflight,control-plane"], timeout=300)
         run(["systemctl", "restart", "kubelet.service"])
-        trouble = until(
+        problem = until(
             lambda: (
                 cluster_member.ask(cluster_member.Ready(_HEALTHZ))
                 or lacking(client.get(f"/api/v1/nodes/{name}"), target)
@@ -113,24 +114,24 @@ def node(name: str, target: str, timeout: float, guarded: Guarded, *, check: boo
             timeout,
             1,
         )
-        if trouble:
-            raise Failed(f"{name}: {trouble}, {timeout:g} s after its kubelet was started anew")
+        if problem:
+            raise Failed(f"{name}: {problem}, {timeout:g} s after its kubelet was restarted")
         if guarded:
-            # As administrator: a kubelet may not read a pod that is just being made anew.
+            # Use admin credentials: a kubelet may not read a pod while it is being recreated.
             static.Pods(member.api(), name).settle(timeout)
 
     if not check and guarded:
-        guard.stop(*guarded, guard.Stop(name, timeout=timeout), act)
+        guard.stop(*guarded, guard.Stop(name, timeout=timeout), restart_kubelet)
     elif not check:
-        act()
+        restart_kubelet()
     return True
 
 
 def lacking(node: Object | None, target: str) -> str:
-    """Why a node is not at a version and ready; empty when it is."""
+    """Return why a node is not ready at the target version; empty if it is."""
     if node is None:
-        return "the cluster doesn't know it"
+        return "the node is not registered"
     version = node["status"]["nodeInfo"]["kubeletVersion"]
     if version != target:
-        return f"its kubelet says that it has {version}"
+        return f"its kubelet reports version {version}"
     return unready(node)

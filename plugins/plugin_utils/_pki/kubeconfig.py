@@ -1,9 +1,9 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A way into a Kubernetes cluster for one person: a file with a certificate that names them.
+"""Issue a kubeconfig with a client certificate for one Kubernetes user.
 
-Kubernetes can't take such a certificate back, so it ends soon.
+Kubernetes cannot revoke client certificates, so their lifetime is short.
 """
 
 from __future__ import annotations
@@ -24,13 +24,13 @@ from ansible_collections.holdfast.platform.plugins.plugin_utils._pki.authority i
 
 LONGEST = timedelta(days=30)
 CERTIFICATE = re.compile(r"-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----\n?")
-#: What RFC 5280 lets a name have (ub-common-name, ub-organization-name).
+#: Maximum length of a name in RFC 5280 (ub-common-name, ub-organization-name).
 MOST = 64
 
 
 @dataclass(frozen=True)
 class Person:
-    """Who gets in, what groups they are in, and for how long."""
+    """A user name, its groups, and the lifetime of its certificate."""
 
     user: str
     groups: Sequence[str]
@@ -38,14 +38,14 @@ class Person:
 
 
 def issue(issuer: Pair, person: Person, now: datetime) -> tuple[str, str]:
-    """Return a certificate and its key, PEM, by which API servers know a person. Raises PkiError."""
+    """Return a client certificate and key, in PEM, that authenticate a user to API servers. Raises PkiError."""
     if person.life > LONGEST:
-        raise PkiError(f"nobody can take it back, so it ends after {LONGEST.days} days at the latest")
+        raise PkiError(f"the certificate cannot be revoked, so its lifetime is limited to {LONGEST.days} days")
     for name in (person.user, *person.groups):
         if not 0 < len(name) <= MOST:
-            raise PkiError(f"'{name}' has to have 1 to {MOST} characters")
+            raise PkiError(f"'{name}' must be 1 to {MOST} characters long")
         if name.startswith("system:"):
-            raise PkiError(f"'{name}' is one of Kubernetes' own: its rights can't be taken away, nor limited")
+            raise PkiError(f"'{name}' is reserved by Kubernetes: its permissions cannot be revoked or limited")
     ca, ca_key = authority.load_ca(issuer, "ca")
     key = ec.generate_private_key(ec.SECP256R1())
     names = [(NameOID.ORGANIZATION_NAME, group) for group in person.groups]
@@ -69,14 +69,17 @@ def issue(issuer: Pair, person: Person, now: datetime) -> tuple[str, str]:
 def document(
     authorities: Sequence[str], person: Person, servers: Mapping[str, str], now: datetime
 ) -> dict[str, object]:
-    """Return the file's content. authorities: certificate and key of each in one text, the first one signs. servers:
-    {context: URL}, the first one is used."""
-    certificates = [found[0] for found in map(CERTIFICATE.findall, authorities) if found]
+    """Return the kubeconfig as a mapping.
+
+    authorities: each CA's certificate and key in one string; the first CA signs.
+    servers: {context: URL}; the first one is the current context.
+    """
+    certificates = [matches[0] for matches in map(CERTIFICATE.findall, authorities) if matches]
     if not certificates or not servers:
-        raise PkiError("there is no cluster yet: run the site first")
+        raise PkiError("there is no cluster yet: deploy the site first")
     issuer = Pair(certificates[0], CERTIFICATE.sub("", authorities[0]).strip() + "\n")
     certificate, key = issue(issuer, person, now)
-    trusted = _data("".join(f"{one.strip()}\n" for one in certificates))
+    trusted = _data("".join(f"{pem.strip()}\n" for pem in certificates))
     return {
         "apiVersion": "v1",
         "kind": "Config",

@@ -1,9 +1,9 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What a site declares of a Kubernetes cluster's content, in the API's own words: nodes, namespaces, classes, volumes.
+"""Convert a site's declared nodes, namespaces, classes and volumes to Kubernetes API objects.
 
-Keys of problems are the names of the variables, since a person has to find them again.
+Problems are keyed by variable name, so that users can find them in the inventory.
 """
 
 from __future__ import annotations
@@ -24,25 +24,25 @@ Object = dict[str, Any]
 
 _PREFIX = "kubernetes_content_"
 _FILE = "inventory"
-#: What a class is of whose volumes are declared one by one (kubernetes.io, Storage Classes, "Local").
+#: The provisioner of a class whose volumes are declared individually (kubernetes.io, Storage Classes, "Local").
 LOCAL = "kubernetes.io/no-provisioner"
 _ZONE, _REGION, _POOL = "topology.kubernetes.io/zone", "topology.kubernetes.io/region", "platform.holdfast/pool"
-#: kubeadm and kubelets expect the name server there: the tenth address of the services' network.
+#: kubeadm and kubelets expect the cluster DNS at the tenth address of the Service CIDR.
 _DNS = 10
-#: Load at which an autoscaler adds pods, in per cent of what they request.
+#: Default autoscaler utilization targets, in percent of the pods' resource requests.
 _LOAD = {"cpu": 70, "memory": 80}
 _RBAC = "rbac.authorization.k8s.io"
 _SECURITY = {"enforce": "baseline", "audit": "restricted", "warn": "restricted"}
 
 
 def content(declared: Mapping[str, Any], hosts: Sequence[Mapping[str, str]], pools: Mapping[str, str]) -> Object:
-    """Shape what is declared.
+    """Validate the declared variables and convert them.
 
-    declared: variables of the role by their names; hosts: the nodes, as the lookup `hosts` gives them; pools: the pool
-    of each host. Returns `nodes` (what to bring each one to), `identities` (names and addresses of each), `objects`
+    declared: the role's variables by name; hosts: the nodes, as returned by the `hosts` lookup; pools: the pool of each
+    host. Returns `nodes` (the desired state of each), `identities` (the names and addresses of each), `objects`
     (manifests) and `dns_address`.
 
-    :raises InvalidError: names every key that is wrong, and what would be right.
+    :raises InvalidError: lists every invalid key and how to fix it.
     """
     problems = structure(declared, "kubernetes_content", _FILE)
     if not problems:
@@ -68,35 +68,35 @@ def _given(declared: Mapping[str, Any], name: str) -> Mapping[str, Any]:
 
 
 def _meaning(declared: Mapping[str, Any], names: Sequence[str], pools: Mapping[str, str]) -> Iterator[Problem]:
-    """What no schema can tell."""
+    """Yield the problems that the schema cannot detect."""
     network = declared[f"{_PREFIX}service_network"]
     if not _large_enough(network):
-        fix = "give one of at least 16 addresses, such as 10.96.0.0/16"
-        yield Problem(_FILE, f"{_PREFIX}service_network", network, "no network that can be used", fix)
+        fix = "use a network with at least 16 addresses, such as 10.96.0.0/16"
+        yield Problem(_FILE, f"{_PREFIX}service_network", network, "not a usable network", fix)
     for part, known in (("pools", sorted({pools[name] for name in names if name in pools})), ("nodes", names)):
-        for name, given in _given(declared, part).items():
+        for name, settings in _given(declared, part).items():
             key = f"{_PREFIX}{part}.{name}"
             if name not in known:
                 yield Problem(
-                    _FILE, key, None, f"no node is {'it' if part == 'nodes' else 'in it'}", nearest(name, known)
+                    _FILE, key, None, f"no such {'node' if part == 'nodes' else 'node pool'}", nearest(name, known)
                 )
-            for label in {_ZONE, _REGION, _POOL} & set(given.get("labels") or ()):
-                yield Problem(_FILE, f"{key}.labels.{label}", None, "the site says this", "take it out")
+            for label in {_ZONE, _REGION, _POOL} & set(settings.get("labels") or ()):
+                yield Problem(_FILE, f"{key}.labels.{label}", None, "the site sets this label", "remove it")
     classes, paths = _given(declared, "storage_classes"), set()
-    defaults = [name for name, given in classes.items() if given.get("default")]
+    defaults = [name for name, settings in classes.items() if settings.get("default")]
     if len(defaults) > 1:
-        yield Problem(_FILE, f"{_PREFIX}storage_classes", defaults, "several are the default one", "keep one of them")
-    for number, volume in enumerate(declared.get(f"{_PREFIX}local_volumes") or ()):
-        key, place = f"{_PREFIX}local_volumes[{number}]", (volume["node"], volume["path"])
+        yield Problem(_FILE, f"{_PREFIX}storage_classes", defaults, "more than one default class", "keep only one")
+    for index, volume in enumerate(declared.get(f"{_PREFIX}local_volumes") or ()):
+        key, location = f"{_PREFIX}local_volumes[{index}]", (volume["node"], volume["path"])
         if volume["node"] not in names:
             yield Problem(_FILE, f"{key}.node", volume["node"], "no such node", nearest(volume["node"], names))
-        local = [name for name, given in classes.items() if given.get("provisioner", LOCAL) == LOCAL]
+        local = [name for name, settings in classes.items() if settings.get("provisioner", LOCAL) == LOCAL]
         if volume["class"] not in local:
-            fix = nearest(volume["class"], local, "of local volumes")
-            yield Problem(_FILE, f"{key}.class", volume["class"], "no class of local volumes", fix)
-        if _slug(*place) in paths:
-            yield Problem(_FILE, f"{key}.path", volume["path"], "the node has this one already", "name each once")
-        paths.add(_slug(*place))
+            fix = nearest(volume["class"], local, "local volume classes")
+            yield Problem(_FILE, f"{key}.class", volume["class"], "not a local volume class", fix)
+        if _slug(*location) in paths:
+            yield Problem(_FILE, f"{key}.path", volume["path"], "duplicate path on this node", "list each path once")
+        paths.add(_slug(*location))
 
 
 def _large_enough(network: str) -> bool:
@@ -107,13 +107,13 @@ def _large_enough(network: str) -> bool:
 
 
 def _node(declared: Mapping[str, Any], host: Mapping[str, str], pool: str) -> Object:
-    """Its pool's, then its own; of a taint the key and the effect tell which one it is."""
-    both = [_given(declared, "pools").get(pool) or {}, _given(declared, "nodes").get(host["name"]) or {}]
+    """Merge the pool's settings with the node's, which take precedence. Taints are identified by key and effect."""
+    layers = [_given(declared, "pools").get(pool) or {}, _given(declared, "nodes").get(host["name"]) or {}]
     site = {_ZONE: host["zone"], _REGION: declared[f"{_PREFIX}region"], _POOL: pool}
     labels, annotations = (
-        {k: v for one in both for k, v in (one.get(part) or {}).items()} for part in ("labels", "annotations")
+        {k: v for layer in layers for k, v in (layer.get(part) or {}).items()} for part in ("labels", "annotations")
     )
-    taints = {(taint["key"], taint["effect"]): dict(taint) for one in both for taint in one.get("taints") or ()}
+    taints = {(taint["key"], taint["effect"]): dict(taint) for layer in layers for taint in layer.get("taints") or ()}
     return {"labels": {**labels, **site}, "annotations": annotations, "taints": list(taints.values())}
 
 
@@ -123,97 +123,108 @@ def _manifest(version: str, kind: str, name: str, namespace: str = "", **more: A
 
 
 def _priority_classes(classes: Mapping[str, Any]) -> Iterator[Object]:
-    for name, given in classes.items():
-        policy = "PreemptLowerPriority" if given.get("preempts", True) else "Never"
-        more = {"value": given["value"], "description": given.get("description", ""), "preemptionPolicy": policy}
-        yield _manifest("scheduling.k8s.io/v1", "PriorityClass", name, **more)
+    for name, settings in classes.items():
+        policy = "PreemptLowerPriority" if settings.get("preempts", True) else "Never"
+        fields = {
+            "value": settings["value"],
+            "description": settings.get("description", ""),
+            "preemptionPolicy": policy,
+        }
+        yield _manifest("scheduling.k8s.io/v1", "PriorityClass", name, **fields)
 
 
 def _storage_classes(classes: Mapping[str, Any]) -> Iterator[Object]:
-    for name, given in classes.items():
-        provisioner = given.get("provisioner", LOCAL)
-        # A claim waits for its pod, so that the volume is where the pod can run.
-        more: Object = {"provisioner": provisioner, "volumeBindingMode": "WaitForFirstConsumer"}
-        more["reclaimPolicy"] = given.get("reclaim", "Retain" if provisioner == LOCAL else "Delete")
-        more["allowVolumeExpansion"] = given.get("expandable", False)
-        more["metadata"] = {
-            "annotations": {"storageclass.kubernetes.io/is-default-class": str(given.get("default", False)).lower()}
+    for name, settings in classes.items():
+        provisioner = settings.get("provisioner", LOCAL)
+        # Bind a claim only when its pod is scheduled, so that the volume is on a node where the pod can run.
+        fields: Object = {"provisioner": provisioner, "volumeBindingMode": "WaitForFirstConsumer"}
+        fields["reclaimPolicy"] = settings.get("reclaim", "Retain" if provisioner == LOCAL else "Delete")
+        fields["allowVolumeExpansion"] = settings.get("expandable", False)
+        fields["metadata"] = {
+            "annotations": {"storageclass.kubernetes.io/is-default-class": str(settings.get("default", False)).lower()}
         }
-        if given.get("parameters"):
-            more["parameters"] = dict(given["parameters"])
-        if given.get("mount_options"):
-            more["mountOptions"] = list(given["mount_options"])
-        yield _manifest("storage.k8s.io/v1", "StorageClass", name, **more)
+        if settings.get("parameters"):
+            fields["parameters"] = dict(settings["parameters"])
+        if settings.get("mount_options"):
+            fields["mountOptions"] = list(settings["mount_options"])
+        yield _manifest("storage.k8s.io/v1", "StorageClass", name, **fields)
 
 
 def _slug(node: str, path: str) -> str:
     return f"{node}-{re.sub('[^a-z0-9]+', '-', path.lower()).strip('-')}"
 
 
-def _volume(given: Mapping[str, Any]) -> Object:
-    here = {"key": "kubernetes.io/hostname", "operator": "In", "values": [given["node"]]}
+def _volume(settings: Mapping[str, Any]) -> Object:
+    node_match = {"key": "kubernetes.io/hostname", "operator": "In", "values": [settings["node"]]}
     spec = {
-        "capacity": {"storage": str(given["size"])},
+        "capacity": {"storage": str(settings["size"])},
         "accessModes": ["ReadWriteOnce"],
         "persistentVolumeReclaimPolicy": "Retain",
-        "storageClassName": given["class"],
+        "storageClassName": settings["class"],
         "volumeMode": "Filesystem",
-        "local": {"path": given["path"]},
-        "nodeAffinity": {"required": {"nodeSelectorTerms": [{"matchExpressions": [here]}]}},
+        "local": {"path": settings["path"]},
+        "nodeAffinity": {"required": {"nodeSelectorTerms": [{"matchExpressions": [node_match]}]}},
     }
-    return _manifest("v1", "PersistentVolume", _slug(given["node"], given["path"]), spec=spec)
+    return _manifest("v1", "PersistentVolume", _slug(settings["node"], settings["path"]), spec=spec)
 
 
 def _namespaces(namespaces: Mapping[str, Any]) -> Iterator[Object]:
     for name, declared in namespaces.items():
-        given = declared or {}
-        security = {**_SECURITY, **(given.get("pod_security") or {})}
+        settings = declared or {}
+        security = {**_SECURITY, **(settings.get("pod_security") or {})}
         levels = {f"pod-security.kubernetes.io/{mode}": level for mode, level in security.items()}
-        yield _manifest("v1", "Namespace", name, metadata={"labels": {**(given.get("labels") or {}), **levels}})
-        if given.get("quota"):
-            hard = {resource: str(quantity) for resource, quantity in given["quota"].items()}
+        yield _manifest("v1", "Namespace", name, metadata={"labels": {**(settings.get("labels") or {}), **levels}})
+        if settings.get("quota"):
+            hard = {resource: str(quantity) for resource, quantity in settings["quota"].items()}
             yield _manifest("v1", "ResourceQuota", "quota", name, spec={"hard": hard})
-        if given.get("limits"):
-            limit = {"type": "Container", **given["limits"]}
+        if settings.get("limits"):
+            limit = {"type": "Container", **settings["limits"]}
             yield _manifest("v1", "LimitRange", "containers", name, spec={"limits": [limit]})
-        yield from _access(given.get("access") or {}, name)
-        yield from _policies(name, given)
-        for budget, spec in (given.get("disruption_budgets") or {}).items():
+        yield from _access(settings.get("access") or {}, name)
+        yield from _policies(name, settings)
+        for budget, spec in (settings.get("disruption_budgets") or {}).items():
             yield _manifest("policy/v1", "PodDisruptionBudget", budget, name, spec=dict(spec))
-        for target, spec in (given.get("autoscalers") or {}).items():
+        for target, spec in (settings.get("autoscalers") or {}).items():
             yield _manifest("autoscaling/v2", "HorizontalPodAutoscaler", target, name, spec=_scaling(target, spec))
 
 
 def _access(groups: Mapping[str, Sequence[str]], namespace: str = "") -> Iterator[Object]:
-    """Who may do what, there or everywhere. Kubernetes has bindings of its own that are called as their role is."""
+    """Yield role bindings, namespaced or cluster-wide. The prefix avoids built-in bindings named after their role."""
     for role, members in groups.items():
         subjects = [{"apiGroup": _RBAC, "kind": "Group", "name": member} for member in members]
-        more = {"roleRef": {"apiGroup": _RBAC, "kind": "ClusterRole", "name": role}, "subjects": subjects}
+        fields = {"roleRef": {"apiGroup": _RBAC, "kind": "ClusterRole", "name": role}, "subjects": subjects}
         kind = "RoleBinding" if namespace else "ClusterRoleBinding"
-        yield _manifest(f"{_RBAC}/v1", kind, f"site:{role}", namespace, **more)
+        yield _manifest(f"{_RBAC}/v1", kind, f"site:{role}", namespace, **fields)
 
 
-def _scaling(target: str, given: Mapping[str, Any]) -> Object:
-    """How many pods the Deployment of this name has, by their load when nothing else is given."""
-    load = [
-        {"type": "Resource", "resource": {"name": name, "target": {"type": "Utilization", "averageUtilization": share}}}
-        for name, share in _LOAD.items()
+def _scaling(target: str, settings: Mapping[str, Any]) -> Object:
+    """Return the autoscaler spec for the named Deployment, scaling on CPU and memory unless metrics are set."""
+    metrics = [
+        {
+            "type": "Resource",
+            "resource": {"name": name, "target": {"type": "Utilization", "averageUtilization": percent}},
+        }
+        for name, percent in _LOAD.items()
     ]
     deployment = {"apiVersion": "apps/v1", "kind": "Deployment", "name": target}
-    return {"scaleTargetRef": deployment, "metrics": load, **given}
+    return {"scaleTargetRef": deployment, "metrics": metrics, **settings}
 
 
-def _policies(namespace: str, given: Mapping[str, Any]) -> Iterator[Object]:
-    """Nothing comes in and nothing goes out but questions for names, and what is allowed by its own policy."""
-    specs = dict(given.get("allow") or {})
-    if given.get("deny", True):
-        every: Object = {}
-        servers = {
+def _policies(namespace: str, settings: Mapping[str, Any]) -> Iterator[Object]:
+    """Yield policies that deny all traffic except DNS queries, plus the declared allow policies."""
+    specs = dict(settings.get("allow") or {})
+    if settings.get("deny", True):
+        all_pods: Object = {}
+        dns_pods = {
             "namespaceSelector": {"matchLabels": {"kubernetes.io/metadata.name": "kube-system"}},
             "podSelector": {"matchLabels": {"k8s-app": "kube-dns"}},
         }
         ports = [{"protocol": protocol, "port": 53} for protocol in ("UDP", "TCP")]
-        names = {"podSelector": every, "policyTypes": ["Egress"], "egress": [{"to": [servers], "ports": ports}]}
-        specs = {"deny": {"podSelector": every, "policyTypes": ["Ingress", "Egress"]}, "names": names, **specs}
+        dns_policy = {
+            "podSelector": all_pods,
+            "policyTypes": ["Egress"],
+            "egress": [{"to": [dns_pods], "ports": ports}],
+        }
+        specs = {"deny": {"podSelector": all_pods, "policyTypes": ["Ingress", "Egress"]}, "names": dns_policy, **specs}
     for name, spec in specs.items():
         yield _manifest("networking.k8s.io/v1", "NetworkPolicy", name, namespace, spec=dict(spec))
