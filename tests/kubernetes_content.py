@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What the role kubernetes_content would send to the API, rendered by Ansible for a made-up site."""
+"""Render the objects that the kubernetes_content role would send to the API for a sample site."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ ROOT = Path(__file__).parents[1]
 ROLE = ROOT / "roles/kubernetes_content"
 Object = dict[str, Any]
 
-#: Three control planes and two others.
+#: Three control plane nodes and two workers.
 HOSTS = {
     f"{pool}-{zone}1": {"address": f"10.0.{number}.{last}", "zone": zone, "pool": pool}
     for pool, last in (("control", 11), ("application", 21))
@@ -27,7 +27,7 @@ HOSTS = {
     if pool == "control" or zone != "c"
 }
 IMAGES = {name: f"registry.example.org/{name}:v1" for name in ("kube-proxy", "coredns", "flannel", "metrics-server")}
-#: All that a site can declare.
+#: Every setting that a site can declare.
 EVERYTHING: Object = {
     "site_network_policies": True,
     "kubernetes_content_region": "north",
@@ -82,40 +82,40 @@ EVERYTHING: Object = {
 
 
 def play(directory: Path, declared: Mapping[str, Any], tasks: list[Object]) -> subprocess.CompletedProcess[str]:
-    """Run tasks with the role's variables and what a site declares. directory: an empty one."""
+    """Run tasks with the role's variables and a site's settings. `directory` must be empty."""
     hosts = {name: {**host, "ansible_connection": "local"} for name, host in HOSTS.items()}
     control: dict[str, Object] = {name: {} for name in HOSTS if name.startswith("control")}
     inventory = {"kubernetes_node": {"hosts": hosts}, "kubernetes": {"hosts": control}}
     (directory / "hosts.yml").write_text(yaml.safe_dump(inventory), encoding="utf-8")
     (directory / "templates").symlink_to(ROLE / "templates")
-    book = {
+    playbook = {
         "hosts": "control-a1",
         "gather_facts": False,
         "vars_files": [str(ROLE / "defaults/main.yml"), str(ROLE / "vars/main.yml")],
         "tasks": tasks,
     }
-    (directory / "play.yml").write_text(yaml.safe_dump([book]), encoding="utf-8")
-    more = {
+    (directory / "play.yml").write_text(yaml.safe_dump([playbook]), encoding="utf-8")
+    extra_vars = {
         "__kubernetes_content_images": IMAGES,
         "kubernetes_content_balancer_port": 7443,
         "kubernetes_content_api_port": 6443,
         "kubernetes_content_vxlan_port": 8472,
         **declared,
     }
-    (directory / "more.json").write_text(json.dumps(more), encoding="utf-8")
-    program = Path(sys.executable).with_name("ansible-playbook")
-    argv = [str(program), "-i", f"{directory}/hosts.yml", "-e", f"@{directory}/more.json", f"{directory}/play.yml"]
+    (directory / "more.json").write_text(json.dumps(extra_vars), encoding="utf-8")
+    executable = Path(sys.executable).with_name("ansible-playbook")
+    argv = [str(executable), "-i", f"{directory}/hosts.yml", "-e", f"@{directory}/more.json", f"{directory}/play.yml"]
     environment = {**os.environ, "ANSIBLE_CONFIG": str(ROOT / "ansible.cfg")}
     return subprocess.run(argv, cwd=ROOT, env=environment, capture_output=True, text=True, check=False)
 
 
 def rendered(directory: Path, declared: Mapping[str, Any]) -> Object:
-    """`nodes`, `identities` and `objects` for what a site declares. directory: an empty one."""
+    """Render `nodes`, `identities` and `objects` for a site's settings. `directory` must be empty."""
     result = directory / "result.json"
     text = "{{ {'nodes': __kubernetes_content_site.nodes, 'identities': __kubernetes_content_site.identities, "
     text += "'objects': __kubernetes_content_objects} | to_json }}"
     render = {"name": "Render", "ansible.builtin.copy": {"content": text, "dest": str(result), "mode": "0600"}}
-    done = play(directory, declared, [render])
-    assert done.returncode == 0, done.stdout + done.stderr
-    found: Object = json.loads(result.read_text(encoding="utf-8"))
-    return found
+    process = play(directory, declared, [render])
+    assert process.returncode == 0, process.stdout + process.stderr
+    data: Object = json.loads(result.read_text(encoding="utf-8"))
+    return data

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The cluster, as this scenario's tests use it."""
+"""Cluster fixture for this scenario's tests."""
 
 from __future__ import annotations
 
@@ -26,27 +26,27 @@ class Cluster:
 
     lab: RunningLab
 
-    def kubectl(self, words: str, stdin: str = "", *, host: str = CONTROL[0], check: bool = True) -> str:
-        """What kubectl prints on a control plane."""
-        return self.lab.run(host, f"{KUBECTL} {words}", stdin, check=check, timeout=300)
+    def kubectl(self, arguments: str, stdin: str = "", *, host: str = CONTROL[0], check: bool = True) -> str:
+        """Run kubectl on a control plane node and return its output."""
+        return self.lab.run(host, f"{KUBECTL} {arguments}", stdin, check=check, timeout=300)
 
     def empty(self, namespace: str) -> None:
-        """See to it that a namespace is there, with nothing of an earlier test in it."""
+        """Recreate a namespace, so that it has no objects from an earlier test."""
         self.kubectl(f"delete namespace {namespace} --ignore-not-found --wait")
         self.kubectl(f"create namespace {namespace}")
 
-    def live(self, words: str) -> Any:
-        """An object, or a list of some."""
-        return json.loads(self.kubectl(f"get -o json {words}"))
+    def live(self, arguments: str) -> Any:
+        """Return an object or a list of objects from the API."""
+        return json.loads(self.kubectl(f"get -o json {arguments}"))
 
-    def in_pod(self, node: str, uid: str, program: str, given: Any) -> Any:
-        """What a Python program of the node's prints in the network of a pod there: images have no tools to do so."""
+    def in_pod(self, node: str, uid: str, program: str, payload: Any) -> Any:
+        """Run a script with the node's Python in a pod's network namespace, because the images have no tools."""
         find = f"grep -l {uid.replace('-', '_')} /proc/[0-9]*/cgroup | head -1 | cut -d/ -f3"
         command = f"nsenter -t $({find}) -n python3 -c '{program}'"
-        return json.loads(self.lab.run(node, command, json.dumps(given), timeout=120))
+        return json.loads(self.lab.run(node, command, json.dumps(payload), timeout=120))
 
     def play(self, name: str, *options: str) -> subprocess.CompletedProcess[str]:
-        """Run one of the site's playbooks, for the cluster's content alone."""
+        """Run a site playbook with only the kubernetes_content tag."""
         return self.lab.play(ROOT / "playbooks" / f"{name}.yml", "--tags", "kubernetes_content", *options)
 
 

@@ -1,5 +1,5 @@
 ---
-# A kubeadm cluster across three zones: it forms, keeps what is declared, carries traffic, and comes back from a copy.
+# A kubeadm cluster across three zones: bootstrap, reconciliation, workload traffic and restore from a backup.
 scenario:
   name: kubernetes
 ansible:

@@ -39,5 +39,5 @@
         name: holdfast.platform.kubernetes_content
         tasks_from: verify.yml
 
-- name: Look from outside
+- name: Run the external tests
   ansible.builtin.import_playbook: ../shared/testinfra.yml

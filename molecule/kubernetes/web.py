@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A web server on each node, and what its pod gets when it asks others."""
+"""A web server on each node, and HTTP requests from its pods."""
 
 from __future__ import annotations
 
@@ -12,18 +12,18 @@ from typing import Any
 
 from molecule.kubernetes.conftest import Cluster
 
-# CoreDNS answers HTTP as well: a web server on every node, of an image that every node has.
+# CoreDNS also serves HTTP, so it provides a web server from an image that every node has.
 LABELS = {"app": "web"}
 
 
 def coredns(cluster: Cluster) -> str:
-    """The image of the name servers."""
+    """Return the CoreDNS image."""
     deployment = cluster.live("-n kube-system deployment coredns")
     return str(deployment["spec"]["template"]["spec"]["containers"][0]["image"])
 
 
 def manifests(image: str, namespace: str) -> list[dict[str, Any]]:
-    """A pod on each node, and a service for them."""
+    """Return manifests for a pod on each node and a Service in front of the pods."""
     metadata = {"name": "web", "namespace": namespace}
     container = {
         "name": "web",
@@ -40,7 +40,7 @@ def manifests(image: str, namespace: str) -> list[dict[str, Any]]:
         "volumes": [{"name": "config", "configMap": {"name": "web"}}],
     }
     template = {"metadata": {"labels": LABELS}, "spec": pod}
-    daemons = {"selector": {"matchLabels": LABELS}, "template": template}
+    daemon_set = {"selector": {"matchLabels": LABELS}, "template": template}
     ports = [
         {"name": f"port{number}", "port": number, "targetPort": 8080, "nodePort": 30000 + number} for number in (80, 81)
     ]
@@ -53,25 +53,25 @@ def manifests(image: str, namespace: str) -> list[dict[str, Any]]:
             "metadata": metadata,
             "data": {"Corefile": ".:1053 {\n    whoami\n    health :8080\n}\n"},
         },
-        {"apiVersion": "apps/v1", "kind": "DaemonSet", "metadata": metadata, "spec": daemons},
+        {"apiVersion": "apps/v1", "kind": "DaemonSet", "metadata": metadata, "spec": daemon_set},
         {"apiVersion": "v1", "kind": "Service", "metadata": metadata, "spec": service},
     ]
 
 
 @contextmanager
 def servers(cluster: Cluster, namespace: str) -> Iterator[dict[str, Any]]:
-    """The pod of each node, by the node's name."""
-    listed = {"apiVersion": "v1", "kind": "List", "items": manifests(coredns(cluster), namespace)}
-    cluster.kubectl("apply -f -", json.dumps(listed))
+    """Run the web servers and yield their pods by node name."""
+    manifest = {"apiVersion": "v1", "kind": "List", "items": manifests(coredns(cluster), namespace)}
+    cluster.kubectl("apply -f -", json.dumps(manifest))
     try:
         cluster.kubectl(f"-n {namespace} rollout status daemonset/web --timeout=180s")
-        found = cluster.live(f"-n {namespace} pods")["items"]
-        yield {pod["spec"]["nodeName"]: pod for pod in found}
+        pods = cluster.live(f"-n {namespace} pods")["items"]
+        yield {pod["spec"]["nodeName"]: pod for pod in pods}
     finally:
         cluster.kubectl(f"delete namespace {namespace}")
 
 
-# Asks URLs, names resolved by the cluster's name server; prints what each answered, or why it did not.
+# Fetches URLs, resolving names through the cluster DNS, and prints each response or error.
 ASK = """
 import json, socket, struct, sys, urllib.request
 server, urls = json.load(sys.stdin)
@@ -96,6 +96,6 @@ print(json.dumps([ask(url) for url in urls]))
 
 
 def answers(cluster: Cluster, pod: Any, urls: list[str]) -> list[str]:
-    """What a pod gets from these URLs."""
+    """Fetch URLs from inside a pod and return the responses."""
     server = cluster.live("-n kube-system service kube-dns")["spec"]["clusterIP"]
     return list(cluster.in_pod(pod["spec"]["nodeName"], pod["metadata"]["uid"], ASK, [server, urls]))

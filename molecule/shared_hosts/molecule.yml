@@ -1,5 +1,5 @@
 ---
-# The etcd of databases and control planes of Kubernetes on the same hosts, and a network plugin of the site's own.
+# The databases' etcd and the Kubernetes control plane on the same hosts, with a custom CNI plugin.
 scenario:
   name: shared_hosts
 ansible:

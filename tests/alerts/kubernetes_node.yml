@@ -5,7 +5,7 @@ tests:
   - interval: 1m
     input_series:
       - {series: 'holdfast_kubernetes_node_ready{host="app-a1"}', values: 1x2 0x10}
-      - {series: 'holdfast_kubernetes_node_ready{host="app-b1"}', values: 1x2 0x3 1x7}      # a short trouble
+      - {series: 'holdfast_kubernetes_node_ready{host="app-b1"}', values: 1x2 0x3 1x7}      # a brief outage
     alert_rule_test:
       - {eval_time: 6m, alertname: NodeNotReady, exp_alerts: []}
       - eval_time: 9m

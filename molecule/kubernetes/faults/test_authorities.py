@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The cluster's authorities give way to new ones while it is written to."""
+"""Rotation of the cluster's CAs under write load."""
 
 from __future__ import annotations
 
@@ -26,7 +26,7 @@ LEAVES = {
 
 
 def blocks(lab: RunningLab, host: str, file: str) -> int:
-    """How many certificates a file has."""
+    """Count the certificates in a file."""
     return int(lab.run(host, f"grep -c BEGIN {file}"))
 
 
@@ -39,25 +39,25 @@ def test_new_authorities_take_the_place_of_the_old_ones_and_no_write_is_lost(
     old = lab.run(CONTROL[0], f"cat {PKI}/ca.crt")
     lab.run(CONTROL[0], "cp -p /etc/kubernetes/admin.conf /root/old.conf")
     paths = ",".join(f"kubernetes/{name}" for name in AUTHORITIES)
-    begun = time.monotonic()
+    started = time.monotonic()
     with writing(ledger, service.client, service.prepare(ledger.host, "ca"), "authorities") as entries:
         good(lab.make("rotate", f"SECRET={paths}"))
-    seconds = time.monotonic() - begun
+    seconds = time.monotonic() - started
     numbers, gap = acknowledged(entries)
     with capsys.disabled():
-        print(f"\nthree authorities in {seconds:.0f} s: {len(numbers)} writes acknowledged, longest gap {gap:.1f} s")
-    assert all(numbers <= set(held) for held in service.present("ca").values())
+        print(f"\nrotated three CAs in {seconds:.0f} s: {len(numbers)} writes acknowledged, longest gap {gap:.1f} s")
+    assert all(numbers <= set(stored) for stored in service.present("ca").values())
     for node in NODES:
         assert blocks(lab, node, f"{PKI}/ca.crt") == 1
         assert lab.run(node, f"cat {PKI}/ca.crt") != old
         for name in ("client", "server"):
             lab.run(node, f"openssl verify -CAfile {PKI}/ca.crt /var/lib/kubelet/pki/kubelet-{name}-current.pem")
     for node in CONTROL:
-        for authority, leaves in LEAVES.items():
-            lab.run(node, f"cd {PKI} && openssl verify -CAfile {authority}.crt {' '.join(leaves)}")
-    # Who had an administrator's file of before is a stranger now, whomever he trusts.
+        for ca, leaves in LEAVES.items():
+            lab.run(node, f"cd {PKI} && openssl verify -CAfile {ca}.crt {' '.join(leaves)}")
+    # The old admin kubeconfig is rejected, even if the client skips server verification.
     lab.run(CONTROL[0], "sed -i '/certificate-authority-data/d' /root/old.conf")
-    stranger = f"{KUBECTL} --kubeconfig /root/old.conf --insecure-skip-tls-verify get nodes 2>&1; rm /root/old.conf"
-    assert "must be logged in" in lab.run(CONTROL[0], stranger, check=False)
+    old_admin = f"{KUBECTL} --kubeconfig /root/old.conf --insecure-skip-tls-verify get nodes 2>&1; rm /root/old.conf"
+    assert "must be logged in" in lab.run(CONTROL[0], old_admin, check=False)
     unchanged(lab.play(ROOT / "playbooks/site.yml"))
     good(lab.play(ROOT / "playbooks/verify.yml"))

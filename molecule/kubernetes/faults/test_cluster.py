@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Control planes that are changed, lost, cut off and brought back."""
+"""Control plane reconfiguration, node loss, interrupted runs and restores."""
 
 from __future__ import annotations
 
@@ -28,21 +28,21 @@ DATA = "/var/lib/kubernetes/etcd"
 
 
 def keys(lab: RunningLab, host: str) -> set[str]:
-    """The keys that Secrets are encrypted with in etcd."""
-    stored = f"{ETCDCTL} get /registry/secrets/ --prefix --print-value-only"
-    return set(lab.run(host, f"{stored} | grep -a -o 'k8s:enc:secretbox:v1:key-[0-9a-f]*' | sort -u").split())
+    """Return the keys that encrypt the Secrets stored in etcd."""
+    command = f"{ETCDCTL} get /registry/secrets/ --prefix --print-value-only"
+    return set(lab.run(host, f"{command} | grep -a -o 'k8s:enc:secretbox:v1:key-[0-9a-f]*' | sort -u").split())
 
 
 def declared(lab: RunningLab, host: str) -> list[str]:
-    """The names of the keys in a control plane's file, the one that is written with first."""
+    """Return the key names in a node's encryption configuration, with the write key first."""
     file = "/etc/holdfast/kubernetes/encryption.yaml"
     return lab.run(host, f"grep -o 'key-[0-9a-f]*' {file}").split()
 
 
 def members(lab: RunningLab) -> dict[str, str]:
-    """The ids of etcd's members by name."""
+    """Return the etcd member IDs by name."""
     listed = json.loads(lab.run(CONTROL[1], f"{ETCDCTL} member list -w json"))["members"]
-    return {one.get("name", ""): str(one["ID"]) for one in listed}
+    return {member.get("name", ""): str(member["ID"]) for member in listed}
 
 
 def test_what_a_copy_holds_comes_back_and_what_came_later_goes(cluster: Cluster) -> None:
@@ -53,13 +53,13 @@ def test_what_a_copy_holds_comes_back_and_what_came_later_goes(cluster: Cluster)
     good(lab.make("backup", "SERVICE=kubernetes"))
     cluster.kubectl("-n kept delete secret word")
     cluster.kubectl("create namespace late")
-    # A disk of its own: such a directory can't be renamed.
+    # Simulate a dedicated disk: a mount point cannot be renamed.
     lab.run(CONTROL[0], f"mountpoint -q {DATA} || mount --bind {DATA} {DATA}")
     good(lab.make("restore", "SERVICE=kubernetes"))
     encoded = cluster.live("-n kept secret word")["data"]["word"]
     assert encoded == "eHl6enk="
-    assert "late" not in {one["metadata"]["name"] for one in cluster.live("namespaces")["items"]}
-    # Controllers and watches work: a deployment gets its pod, and the pod its node.
+    assert "late" not in {namespace["metadata"]["name"] for namespace in cluster.live("namespaces")["items"]}
+    # Controllers and watches work: the Deployment creates pods, and the pods are scheduled.
     cluster.kubectl("-n kube-system rollout restart deployment coredns")
     cluster.kubectl("-n kube-system rollout status deployment coredns --timeout=180s")
     unchanged(lab.play(SITE, *PARTS))
@@ -69,8 +69,8 @@ def test_what_a_copy_holds_comes_back_and_what_came_later_goes(cluster: Cluster)
 def test_a_run_of_the_site_starts_nothing_that_a_restore_has_stopped(cluster: Cluster) -> None:
     lab = cluster.lab
     good(lab.make("backup", "SERVICE=kubernetes"))
-    lab.killed(ROOT / "playbooks/restore.yml", "--tags", "kubernetes", when="Swap the data of all members of etcd")
-    eventually(lambda: not lab.run(CONTROL[0], "pgrep -f '[A]nsiballZ' || true"), 200, "the step that was begun ends")
+    lab.killed(ROOT / "playbooks/restore.yml", "--tags", "kubernetes", when="Swap the data of all etcd members")
+    eventually(lambda: not lab.run(CONTROL[0], "pgrep -f '[A]nsiballZ' || true"), 200, "the running module exits")
     for parts in (PARTS, ("--tags", "kubernetes")):
         refused = lab.play(SITE, *parts)
         assert refused.returncode != 0
@@ -81,19 +81,19 @@ def test_a_run_of_the_site_starts_nothing_that_a_restore_has_stopped(cluster: Cl
 
 
 def processes(lab: RunningLab) -> dict[str, str]:
-    """The API servers' processes, by host."""
+    """Return the API server PIDs by host."""
     return {host: lab.run(host, "pgrep -x kube-apiserver") for host in CONTROL}
 
 
 def test_flags_that_the_api_server_refuses_are_told_before_anything_stops(cluster: Cluster) -> None:
     lab = cluster.lab
     before = processes(lab)
-    # Beside the role's file of the same purpose.
+    # This flag conflicts with the role's authentication configuration file.
     refused = lab.play(SITE, *PARTS, "-e", json.dumps({"kubernetes_api_arguments": {"oidc-issuer-url": "https://sso"}}))
     assert refused.returncode != 0
     assert "kube-apiserver refuses its flags" in refused.stdout
     assert processes(lab) == before
-    good(lab.play(SITE, *PARTS))  # kubeadm.yaml, which is for people, says again what is declared
+    good(lab.play(SITE, *PARTS))  # reverts the reference file kubeadm.yaml to the inventory's values
     assert processes(lab) == before
 
 
@@ -101,7 +101,7 @@ def test_flags_that_the_api_server_refuses_are_told_before_anything_stops(cluste
 def test_an_api_server_that_does_not_start_gets_its_old_flags_and_the_others_keep_theirs(cluster: Cluster) -> None:
     lab = cluster.lab
     before = processes(lab)
-    # It reads the file when it has accepted its flags.
+    # The API server reads this file only after it has validated its flags.
     refused = lab.play(SITE, *PARTS, "-e", json.dumps({"kubernetes_api_arguments": {"audit-policy-file": "/nowhere"}}))
     assert refused.returncode != 0
     assert "The manifests of before are back, and serve" in refused.stdout
@@ -126,19 +126,19 @@ def test_manifests_are_mended_when_no_api_server_answers(cluster: Cluster) -> No
 
 
 def test_the_space_that_etcd_wastes_comes_back(cluster: Cluster) -> None:
-    """The program itself is tried with the other etcd; here it finds its way to this one."""
-    words = "journalctl -q -o cat -u holdfast-maintain-kubernetes -n 6"
-    said = [cluster.lab.run(host, f"systemctl start holdfast-maintain-kubernetes; {words}") for host in CONTROL]
-    assert sum("the leader does it" in one for one in said) == len(CONTROL) - 1
-    assert not any("is not maintained" in one for one in said)
+    """The script is tested with the standalone etcd; this checks that it can reach the cluster's etcd."""
+    journal = "journalctl -q -o cat -u holdfast-maintain-kubernetes -n 6"
+    outputs = [cluster.lab.run(host, f"systemctl start holdfast-maintain-kubernetes; {journal}") for host in CONTROL]
+    assert sum("the leader does it" in output for output in outputs) == len(CONTROL) - 1
+    assert not any("is not maintained" in output for output in outputs)
 
 
 @pytest.mark.full
 def test_a_changed_flag_lands_on_one_control_plane_after_the_other(cluster: Cluster) -> None:
     lab = cluster.lab
     flag = ("-e", json.dumps({"kubernetes_api_arguments": {"goaway-chance": "0.001"}}))
-    shown = good(lab.play(SITE, *PARTS, "--check", "--diff", *flag))
-    assert "--goaway-chance=0.001" in shown
+    output = good(lab.play(SITE, *PARTS, "--check", "--diff", *flag))
+    assert "--goaway-chance=0.001" in output
     good(lab.play(SITE, *PARTS, *flag))
     for host in CONTROL:
         assert "--goaway-chance=0.001" in lab.run(host, "tr '\\0' '\\n' < /proc/$(pgrep -x kube-apiserver)/cmdline")
@@ -153,15 +153,17 @@ def test_a_changed_flag_lands_on_one_control_plane_after_the_other(cluster: Clus
 def test_a_new_name_of_the_api_is_certified_without_a_break(cluster: Cluster) -> None:
     lab = cluster.lab
 
-    def shown(host: str) -> str:
-        """The names in the certificate that an API server shows."""
+    def served_names(host: str) -> str:
+        """Return the SANs of the certificate that an API server presents."""
         served = f"openssl s_client -connect {lab.address(host)}:6443 </dev/null 2>/dev/null"
         return lab.run(host, f"{served} | openssl x509 -noout -ext subjectAltName")
 
     processes = {host: lab.run(host, "pgrep -x kube-apiserver") for host in CONTROL}
     name = ("-e", json.dumps({"kubernetes_api_names": ["api.example.org"]}))
     good(lab.play(SITE, *PARTS, *name))
-    eventually(lambda: all("api.example.org" in shown(host) for host in CONTROL), 90, "API servers show the name")
+    eventually(
+        lambda: all("api.example.org" in served_names(host) for host in CONTROL), 90, "API servers serve the name"
+    )
     assert {host: lab.run(host, "pgrep -x kube-apiserver") for host in CONTROL} == processes
     unchanged(lab.play(SITE, *PARTS, *name))
     good(lab.play(SITE, *PARTS))
@@ -170,20 +172,20 @@ def test_a_new_name_of_the_api_is_certified_without_a_break(cluster: Cluster) ->
 @pytest.mark.full
 def test_certificates_that_are_old_are_renewed_on_one_control_plane_after_the_other(cluster: Cluster) -> None:
     lab = cluster.lab
-    read = (
+    read_serials = (
         "for f in apiserver etcd/server etcd/peer; do openssl x509 -noout -serial -in /etc/kubernetes/pki/$f.crt; done"
     )
-    before = {host: lab.run(host, read) for host in CONTROL}
+    before = {host: lab.run(host, read_serials) for host in CONTROL}
     processes = {host: lab.run(host, "pgrep -x 'etcd|kube-apiserver'") for host in CONTROL}
     old = ("-e", "kubernetes_certificate_renew_days=400")
     assert "renew" in good(lab.play(SITE, *PARTS, "--check", "-v", *old))
     good(lab.play(SITE, *PARTS, *old))
     for host in CONTROL:
-        assert not set(lab.run(host, read).split()) & set(before[host].split())
+        assert not set(lab.run(host, read_serials).split()) & set(before[host].split())
         assert not set(lab.run(host, "pgrep -x 'etcd|kube-apiserver'").split()) & set(processes[host].split())
-        # What is shown is what was renewed.
+        # The API server presents the renewed certificate.
         served = f"openssl s_client -connect {lab.address(host)}:6443 </dev/null 2>/dev/null"
-        assert lab.run(host, f"{served} | openssl x509 -noout -serial").strip() in lab.run(host, read)
+        assert lab.run(host, f"{served} | openssl x509 -noout -serial").strip() in lab.run(host, read_serials)
     unchanged(lab.play(SITE, *PARTS))
 
 
@@ -203,7 +205,7 @@ def test_another_key_for_secrets_is_used_for_all_of_them_and_the_old_one_goes(cl
     assert keys(lab, CONTROL[0]) == {f"k8s:enc:secretbox:v1:{after[0]}"}
     assert cluster.live("-n coded secret word")["data"]["word"] == "eHl6enk="
     unchanged(lab.play(SITE, *PARTS))
-    # A copy of the time before is read all the same, and is under today's key then.
+    # A backup from before the rotation is still readable, and is re-encrypted with the current key.
     good(lab.make("restore", "SERVICE=kubernetes"))
     assert cluster.live("-n coded secret word")["data"]["word"] == "eHl6enk="
     assert keys(lab, CONTROL[0]) == {f"k8s:enc:secretbox:v1:{after[0]}"}
@@ -215,33 +217,33 @@ def test_another_key_for_secrets_is_used_for_all_of_them_and_the_old_one_goes(cl
 def test_another_key_signs_tokens_and_those_of_the_old_one_are_refused(cluster: Cluster) -> None:
     lab = cluster.lab
     cluster.empty("signed")
-    lasting = {
+    token_secret = {
         "apiVersion": "v1", "kind": "Secret", "type": "kubernetes.io/service-account-token",
         "metadata": {"name": "lasting", "annotations": {"kubernetes.io/service-account.name": "default"}},
     }  # fmt: skip
-    cluster.kubectl("-n signed apply -f -", json.dumps(lasting))
+    cluster.kubectl("-n signed apply -f -", json.dumps(token_secret))
     old = cluster.kubectl("-n signed create token default").strip()
 
-    def who(token: str) -> str:
-        """Whom an API server takes the bearer for; the token goes by a file."""
+    def whoami(token: str) -> str:
+        """Return the identity that an API server assigns to a token, which is passed in a file."""
         config = f'printf \'%s\' "$(cat)" > /run/token; {KUBECTL} --kubeconfig /dev/null --token "$(cat /run/token)"'
         server = f"--server https://{lab.address(CONTROL[1])}:6443 --certificate-authority /etc/kubernetes/pki/ca.crt"
-        shown = lab.run(CONTROL[1], f"{config} {server} auth whoami 2>&1; rm /run/token", token, check=False)
-        return "default" if "system:serviceaccount:signed:default" in shown else shown.strip()
+        output = lab.run(CONTROL[1], f"{config} {server} auth whoami 2>&1; rm /run/token", token, check=False)
+        return "default" if "system:serviceaccount:signed:default" in output else output.strip()
 
-    def kept() -> str:
+    def stored_token() -> str:
         return base64.b64decode(cluster.live("-n signed secret lasting")["data"]["token"]).decode()
 
-    before = kept()
-    assert (who(old), who(before)) == ("default", "default")
-    begun = time.monotonic()
+    before = stored_token()
+    assert (whoami(old), whoami(before)) == ("default", "default")
+    started = time.monotonic()
     good(lab.make("rotate", "SECRET=kubernetes/service_account"))
-    print(f"the key of service accounts was rotated in {time.monotonic() - begun:.0f} s")
+    print(f"the service account key was rotated in {time.monotonic() - started:.0f} s")
     new = cluster.kubectl("-n signed create token default").strip()
-    assert (who(new), who(kept())) == ("default", "default")
-    assert "Unauthorized" in who(old)
-    assert "Unauthorized" in who(before)
-    # Programs in pods have new ones, and work.
+    assert (whoami(new), whoami(stored_token())) == ("default", "default")
+    assert "Unauthorized" in whoami(old)
+    assert "Unauthorized" in whoami(before)
+    # Workloads get new tokens and keep working.
     cluster.kubectl("-n kube-system rollout restart deployment coredns")
     cluster.kubectl("-n kube-system rollout status deployment coredns --timeout=180s")
     unchanged(lab.play(SITE, *PARTS))
@@ -252,10 +254,12 @@ def test_another_key_signs_tokens_and_those_of_the_old_one_are_refused(cluster: 
 def test_the_first_control_plane_is_replaced_by_an_empty_host(cluster: Cluster) -> None:
     lab = cluster.lab
     before = members(lab)
-    begun = time.monotonic()
+    started = time.monotonic()
     lab.lab.renew(CONTROL[0])
     good(lab.play(SITE))
-    print(f"the first control plane was replaced in {time.monotonic() - begun:.0f} s, with the whole site's run")
+    print(
+        f"the first control plane node was replaced in {time.monotonic() - started:.0f} s, including a full deployment"
+    )
     after = members(lab)
     assert after.keys() == before.keys()
     assert {name for name in after if after[name] != before[name]} == {CONTROL[0]}
@@ -279,16 +283,16 @@ def test_a_join_that_was_killed_goes_on(cluster: Cluster, after: float) -> None:
 @pytest.mark.full
 def test_what_is_left_of_a_lost_majority_goes_on_alone_and_others_join_it(cluster: Cluster) -> None:
     lab = cluster.lab
-    left = ("restore", "SERVICE=kubernetes", f"TO={CONTROL[0]}")
-    refused = lab.make(*left)
+    restore = ("restore", "SERVICE=kubernetes", f"TO={CONTROL[0]}")
+    refused = lab.make(*restore)
     assert refused.returncode != 0
     assert "etcd has a leader, so its quorum is not lost" in refused.stdout
     cluster.empty("newest")
     for host in CONTROL[1:]:
         lab.lab.renew(host)
-    # Somebody starts anew what is left before anything else is tried.
+    # Simulate an operator who restarts the survivor before trying anything else.
     lab.run(CONTROL[0], "pkill -KILL -x etcd; systemctl restart kubelet.service")
-    good(lab.make(*left))
+    good(lab.make(*restore))
     assert cluster.live("namespace newest")["status"]["phase"] == "Active"
     good(lab.play(SITE))
     assert set(members(lab)) == set(CONTROL)
@@ -301,8 +305,10 @@ def test_a_copy_is_brought_back_when_no_member_of_etcd_can_read_its_data(cluster
     cluster.empty("kept")
     good(lab.make("backup", "SERVICE=kubernetes"))
     for host in CONTROL:
-        spoil = f"head -c 65536 /dev/urandom > {DATA}/member/snap/db"
-        lab.run(host, f"systemctl stop kubelet.service; pkill -KILL -x etcd; {spoil}; systemctl start kubelet.service")
+        corrupt = f"head -c 65536 /dev/urandom > {DATA}/member/snap/db"
+        lab.run(
+            host, f"systemctl stop kubelet.service; pkill -KILL -x etcd; {corrupt}; systemctl start kubelet.service"
+        )
     good(lab.make("restore", "SERVICE=kubernetes"))
     assert cluster.live("namespace kept")["status"]["phase"] == "Active"
     unchanged(lab.play(SITE, *PARTS))
@@ -319,12 +325,12 @@ def test_a_copy_is_brought_to_new_hosts_when_all_control_planes_are_lost(cluster
         lab.lab.renew(host)
     refused = lab.play(SITE)
     assert refused.returncode != 0
-    said = " ".join(refused.stdout.split())
-    assert "copies of an older kubernetes" in said
-    assert "holdfast restore kubernetes" in said
+    output = " ".join(refused.stdout.split())
+    assert "copies of an older kubernetes" in output
+    assert "holdfast restore kubernetes" in output
     good(lab.make("restore", "SERVICE=kubernetes"))
     assert cluster.live("-n kept secret word")["data"]["word"] == "eHl6enk="
     good(lab.play(SITE))
-    assert {host: lab.run(host, "pgrep -x flanneld") for host in WORKERS} == before, "pods on workers began anew"
+    assert {host: lab.run(host, "pgrep -x flanneld") for host in WORKERS} == before, "pods on workers were restarted"
     unchanged(lab.play(SITE, *PARTS))
     good(lab.play(ROOT / "playbooks/verify.yml"))

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Nodes with a past: proxies, firewalls and clusters of others."""
+"""Nodes with preexisting configuration: proxies, firewalls and membership in another cluster."""
 
 from __future__ import annotations
 
@@ -15,15 +15,15 @@ from tests.runs import good, unchanged
 
 SITE = ROOT / "playbooks/site.yml"
 PARTS = ("--tags", "kubernetes_node,kubernetes,kubernetes_worker,kubernetes_content")
-#: Whatever becomes root has the proxy, however it got in.
+#: Sets the proxy for every root process, whether it logs in directly or uses sudo.
 PROXY = """
 echo https_proxy=http://127.0.0.1:9 >> /etc/environment
 echo 'Defaults env_file=/etc/environment' > /etc/sudoers.d/proxy
 chmod 0440 /etc/sudoers.d/proxy
 """
-#: Nothing on the host says any more that its cluster is the site's.
+#: Removes all records on the host that its cluster belongs to the site.
 FORGET = "cd /var/lib/holdfast && rm -rf settled bundles/kubernetes*"
-#: What docs/operations/adopt.md says, for a host without packages of Kubernetes.
+#: The steps from docs/operations/adopt.md for a host without Kubernetes packages.
 EMPTY = """
 cp -a /etc/kubernetes /root/old-kubernetes
 kubeadm reset --force
@@ -47,10 +47,12 @@ def test_a_firewall_that_keeps_pods_apart_is_named(cluster: Cluster) -> None:
     drop = "add table ip theirs; add chain ip theirs forward { type filter hook forward priority 0; policy drop; }"
     cluster.lab.run(WORKERS[0], f"nft '{drop}'")
     try:
-        told = good(cluster.lab.make("assess"))
+        output = good(cluster.lab.make("assess"))
     finally:
         cluster.lab.run(WORKERS[0], "nft delete table ip theirs")
-    assert re.search(f"^in the way +{WORKERS[0]} +table ip theirs drops what is forwarded", told, re.MULTILINE), told
+    assert re.search(f"^in the way +{WORKERS[0]} +table ip theirs drops what is forwarded", output, re.MULTILINE), (
+        output
+    )
 
 
 @pytest.mark.full
@@ -61,8 +63,8 @@ def test_nodes_of_another_cluster_are_refused_and_join_when_they_are_empty(clust
         cluster.kubectl(f"-n theirs create secret generic kept-{number}")
     for host in hosts:
         lab.run(host, FORGET)
-    for words in (("upgrade", "SERVICE=kubernetes"), ("rotate", "SECRET=kubernetes/ca")):
-        refused = lab.make(*words)
+    for arguments in (("upgrade", "SERVICE=kubernetes"), ("rotate", "SECRET=kubernetes/ca")):
+        refused = lab.make(*arguments)
         assert refused.returncode != 0
         assert "are of a server that the site has not set up" in refused.stdout
     refused = lab.play(SITE, "-e", f"site_give_up={','.join(f'{host}/kubernetes_node' for host in hosts)}")

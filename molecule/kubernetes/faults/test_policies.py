@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The site's namespace `shop` is closed, but for port 8080 of `app: web` and for questions to the name servers."""
+"""The site's `shop` namespace denies all traffic except to port 8080 of `app: web` and DNS queries."""
 
 from __future__ import annotations
 
@@ -24,7 +24,7 @@ OFF = ("-e", "site_network_policies=no")
 
 @dataclass(frozen=True)
 class Shop:
-    """A pod of the closed namespace, and pods of an open one: on the same node, and in another zone."""
+    """A pod in the default-deny namespace, and two unrestricted pods: one on the same node, one in another zone."""
 
     cluster: Cluster
     pod: Any
@@ -38,11 +38,11 @@ class Shop:
         return [answers(self.cluster, other, [url]) == ["OK"] for other in self.others]
 
     def becomes(self, *, reached: bool) -> None:
-        eventually(lambda: self.reached() == [reached] * 2, 120, f"the shop's pod is reached: {reached}")
+        eventually(lambda: self.reached() == [reached] * 2, 120, f"reachability of the shop pod is {reached}")
 
     def complaints(self) -> str:
-        done = self.cluster.lab.play(ROOT / "playbooks/verify.yml", "--tags", "kubernetes_node", "--limit", NODE)
-        return " ".join(done.stdout.split()) if done.returncode else ""
+        result = self.cluster.lab.play(ROOT / "playbooks/verify.yml", "--tags", "kubernetes_node", "--limit", NODE)
+        return " ".join(result.stdout.split()) if result.returncode else ""
 
 
 @pytest.fixture(scope="module")
@@ -55,7 +55,7 @@ def shop(cluster: Cluster) -> Iterator[Shop]:
         ]
         cluster.kubectl("-n shop apply -f -", json.dumps({"apiVersion": "v1", "kind": "List", "items": items}))
         try:
-            cluster.kubectl("-n shop wait pod till --for=condition=Ready --timeout=180s")  # the kubelet gets in
+            cluster.kubectl("-n shop wait pod till --for=condition=Ready --timeout=180s")  # kubelet probes pass
             yield Shop(cluster, cluster.live("-n shop pod till"), [pods[node] for node in WORKERS])
         finally:
             cluster.kubectl("-n shop delete pod/till configmap/web")
@@ -83,7 +83,7 @@ def test_nothing_opens_while_the_enforcer_is_away(shop: Shop) -> None:
     shop.call("other")
     run_on("none")
     try:
-        eventually(lambda: "kube-network-policies does not run" in shop.complaints(), 120, "verify misses it")
+        eventually(lambda: "kube-network-policies does not run" in shop.complaints(), 120, "verify reports the outage")
         assert shop.reached() == [False, False]
     finally:
         run_on("linux")
@@ -95,7 +95,7 @@ def test_rules_that_somebody_removed_are_missed(shop: Shop) -> None:
     shop.cluster.lab.run(NODE, "nft delete table inet kube-network-policies")
     assert "network policies are not enforced here" in shop.complaints()
     shop.cluster.kubectl("-n kube-system delete pod -l app=kube-network-policies")
-    eventually(lambda: not shop.complaints(), 120, "its rules are back")
+    eventually(lambda: not shop.complaints(), 120, "the rules are restored")
 
 
 def test_a_site_that_turns_them_off_is_open_again(shop: Shop) -> None:

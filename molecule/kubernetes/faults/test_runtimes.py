@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Other runtimes than runc, on a node that has pods."""
+"""Container runtimes other than runc, on a node with running pods."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ from tests.runs import good, unchanged
 
 NODE = WORKERS[1]
 RUN = (ROOT / "playbooks/site.yml", "--tags", "kubernetes_node", "--limit", NODE)
-#: As the tools of graphics cards do it: a program around runc, and a file that names it.
+#: Mimics GPU toolkits: a wrapper around runc, and a configuration file that registers it.
 THEIRS = """
 printf '#!/bin/sh\\ntouch /run/theirs-ran\\nexec runc "$@"\\n' | install /dev/stdin /usr/local/bin/theirs
 install -D -m 644 /dev/stdin /etc/containerd/conf.d/theirs.toml <<END
@@ -50,7 +50,7 @@ def start(cluster: Cluster, **spec: Any) -> None:
 
 def test_with_crun_root_of_a_pod_is_nobody_on_the_node(cluster: Cluster) -> None:
     lab, crun = cluster.lab, ("-e", "kubernetes_node_runtime=crun")
-    # The lab covers two files of /proc, and a user namespace may mount its own only beside one that is whole.
+    # The lab masks two files in /proc, and a user namespace can mount proc only if an unmasked mount exists.
     lab.run(NODE, "mountpoint -q /run/proc || mount --mkdir -t proc proc /run/proc")
     before = lab.run(NODE, "pgrep -x 'flanneld|kube-proxy'")
     good(lab.play(*RUN, *crun, "--check"))
@@ -66,7 +66,7 @@ def test_with_crun_root_of_a_pod_is_nobody_on_the_node(cluster: Cluster) -> None
 def test_a_runtime_that_somebody_added_outlives_a_run_and_starts_pods(cluster: Cluster) -> None:
     cluster.lab.run(NODE, THEIRS)
     unchanged(cluster.lab.play(*RUN))
-    named = {"apiVersion": "node.k8s.io/v1", "kind": "RuntimeClass", "metadata": {"name": "theirs"}}
-    cluster.kubectl("apply -f -", json.dumps({**named, "handler": "theirs"}))
+    runtime_class = {"apiVersion": "node.k8s.io/v1", "kind": "RuntimeClass", "metadata": {"name": "theirs"}}
+    cluster.kubectl("apply -f -", json.dumps({**runtime_class, "handler": "theirs"}))
     start(cluster, runtimeClassName="theirs")
     assert cluster.lab.run(NODE, "ls /run/theirs-ran") == "/run/theirs-ran\n"

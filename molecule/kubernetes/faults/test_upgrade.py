@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A cluster goes to the next minor version while it is written to, is cut off, held up, and goes on."""
+"""A minor version upgrade under write load that is interrupted, blocked and resumed."""
 
 from __future__ import annotations
 
@@ -50,34 +50,34 @@ spec: {maxUnavailable: 0, selector: {matchLabels: {app: shop}}}
 
 
 def versions(cluster: Cluster) -> dict[str, str]:
-    """The version of each node's kubelet."""
-    listed = cluster.live("nodes")["items"]
-    return {one["metadata"]["name"]: one["status"]["nodeInfo"]["kubeletVersion"] for one in listed}
+    """Return the kubelet version of each node."""
+    nodes = cluster.live("nodes")["items"]
+    return {node["metadata"]["name"]: node["status"]["nodeInfo"]["kubeletVersion"] for node in nodes}
 
 
 def cordoned(cluster: Cluster) -> set[str]:
-    """The nodes that take no new pods."""
-    return {one["metadata"]["name"] for one in cluster.live("nodes")["items"] if one["spec"].get("unschedulable")}
+    """Return the cordoned nodes."""
+    return {node["metadata"]["name"] for node in cluster.live("nodes")["items"] if node["spec"].get("unschedulable")}
 
 
 def unlocked(lab: RunningLab, *options: str) -> subprocess.CompletedProcess[str]:
-    """An upgrade that nobody else's work stopped."""
-    done = lab.play(UPGRADE, "--tags", "kubernetes", *options)
-    assert "another controller is at work" not in done.stdout
-    return done
+    """Run an upgrade and assert that no other controller held the lock."""
+    result = lab.play(UPGRADE, "--tags", "kubernetes", *options)
+    assert "another controller is at work" not in result.stdout
+    return result
 
 
 @pytest.fixture(scope="module")
 def older(cluster: Cluster, tmp_path_factory: pytest.TempPathFactory) -> Iterator[list[str]]:
-    """A cluster of the version before, on empty hosts; the options with which a site stays there."""
+    """Deploy the previous version on empty hosts, and yield the options that keep the site at that version."""
     lock = tmp_path_factory.mktemp("lock") / "artifacts.lock.yml"
     text, minor = LOCK.read_text(), re.sub(r"^1\.", "0.", BEFORE)
     text = text.replace(f"\n    version: {AFTER}\n", f"\n    version: {BEFORE}\n")
     lock.write_text(re.sub(r"&staging v\S+", f"&staging v{minor}", text))
-    # kubeadm of that version asks for another pause image, which nothing here runs.
+    # That kubeadm version expects a different pause image, which this lab never runs.
     ignored = ["SystemVerification", "ImagePull"]
-    more = {"mirror_lock": str(lock), "kubernetes_ignored_checks": ignored}
-    options = ["-e", json.dumps({**more, "kubernetes_worker_ignored_checks": ignored})]
+    variables = {"mirror_lock": str(lock), "kubernetes_ignored_checks": ignored}
+    options = ["-e", json.dumps({**variables, "kubernetes_worker_ignored_checks": ignored})]
     good(cluster.lab.make("mirror", "NAMES=kubernetes", f"ARGS=-e mirror_lock={lock}"))
     for host in NODES:
         cluster.lab.lab.renew(host)
@@ -89,8 +89,8 @@ def older(cluster: Cluster, tmp_path_factory: pytest.TempPathFactory) -> Iterato
 @pytest.mark.full
 def test_a_newer_lock_file_alone_changes_no_version(cluster: Cluster, older: list[str]) -> None:
     lab = cluster.lab
-    shown = good(lab.play(SITE, *PARTS))
-    assert f"keeps it; the lock file says {AFTER}" in shown
+    output = good(lab.play(SITE, *PARTS))
+    assert f"keeps it; the lock file says {AFTER}" in output
     unchanged(lab.play(SITE, *PARTS))
     assert (set(versions(cluster).values()), Kubernetes(lab).servers()) == ({f"v{BEFORE}"}, {f"v{BEFORE}"})
     proxy = cluster.live("-n kube-system daemonset kube-proxy")["spec"]["template"]["spec"]["containers"][0]
@@ -115,23 +115,23 @@ def test_it_is_cut_off_held_up_and_goes_on_and_no_write_is_lost(
     cluster.kubectl("-n upgraded rollout status deployment shop --timeout=120s")
     run = "upgrade"
     with writing(Ledger(lab, host, service.rate), service.client, service.prepare(host, run), "upgrade") as entries:
-        shown = good(lab.play(UPGRADE, "--tags", "kubernetes", "--check"))
-        assert "would upgrade" in shown
+        output = good(lab.play(UPGRADE, "--tags", "kubernetes", "--check"))
+        assert "would upgrade" in output
         assert service.servers() == {f"v{BEFORE}"}
         lab.killed(UPGRADE, "--tags", "kubernetes", when="Upgrade the API servers", after=30)
-        # In the middle nothing is undone by a run of the site.
-        begun = service.servers()
-        halted = lab.play(SITE, *PARTS)
-        good(halted)
-        assert begun & {f"v{AFTER}"} <= service.servers()
-        if begun != {f"v{BEFORE}"}:
-            assert "an upgrade was cut off" in halted.stderr
-        # What the killed controller had begun on the hosts goes on there, and holds the lock.
-        held = eventually(lambda: unlocked(lab, "-e", "kubernetes_node_drain_timeout=20"), 600, "nobody is at work")
+        # A deployment in the middle of the upgrade reverts nothing.
+        midway_versions = service.servers()
+        deployment = lab.play(SITE, *PARTS)
+        good(deployment)
+        assert midway_versions & {f"v{AFTER}"} <= service.servers()
+        if midway_versions != {f"v{BEFORE}"}:
+            assert "an upgrade was cut off" in deployment.stderr
+        # Modules that the killed controller started keep running on the hosts and hold the lock.
+        held = eventually(lambda: unlocked(lab, "-e", "kubernetes_node_drain_timeout=20"), 600, "the lock is free")
         assert held.returncode == 2, held.stdout
         assert "is held by PodDisruptionBudget keep: 2 pods are healthy, 2 have to be" in held.stdout
-        found = versions(cluster)
-        assert {found[name] for name in CONTROL} == {f"v{AFTER}"}
+        kubelet_versions = versions(cluster)
+        assert {kubelet_versions[name] for name in CONTROL} == {f"v{AFTER}"}
         cluster.kubectl("-n upgraded delete poddisruptionbudget keep")
         good(lab.play(UPGRADE, "--tags", "kubernetes"))
     assert set(versions(cluster).values()) == {f"v{AFTER}"}
@@ -142,8 +142,8 @@ def test_it_is_cut_off_held_up_and_goes_on_and_no_write_is_lost(
     with capsys.disabled():
         print(f"\n{len(numbers)} writes acknowledged, longest gap {gap:.1f} s")
     assert all(numbers <= set(held) for held in service.present(run).values())
-    again = good(lab.play(UPGRADE, "--tags", "kubernetes"))
-    assert "'control_planes': 0, 'nodes': 0" in again.replace('"', "'")
+    rerun = good(lab.play(UPGRADE, "--tags", "kubernetes"))
+    assert "'control_planes': 0, 'nodes': 0" in rerun.replace('"', "'")
     unchanged(lab.play(SITE, *PARTS))
     good(lab.play(ROOT / "playbooks/verify.yml"))
 
@@ -151,10 +151,10 @@ def test_it_is_cut_off_held_up_and_goes_on_and_no_write_is_lost(
 @pytest.mark.full
 def test_a_zone_is_emptied_for_work_and_filled_again(cluster: Cluster) -> None:
     lab = cluster.lab
-    shown = good(lab.make("drain", "ZONE=b"))
-    assert "kube-system/" in shown or "upgraded/" in shown
-    there = cluster.live("pods --all-namespaces --field-selector spec.nodeName=application-b1")["items"]
-    assert {owner["kind"] for one in there for owner in one["metadata"]["ownerReferences"]} == {"DaemonSet"}
+    output = good(lab.make("drain", "ZONE=b"))
+    assert "kube-system/" in output or "upgraded/" in output
+    remaining = cluster.live("pods --all-namespaces --field-selector spec.nodeName=application-b1")["items"]
+    assert {owner["kind"] for pod in remaining for owner in pod["metadata"]["ownerReferences"]} == {"DaemonSet"}
     assert cordoned(cluster) == {"control-b1", "application-b1"}
     good(lab.make("undrain", "ZONE=b"))
     assert not cordoned(cluster)
@@ -169,12 +169,12 @@ def test_a_node_is_removed_and_comes_back(cluster: Cluster, leaves: str) -> None
     assert leaves not in versions(cluster)
     assert not lab.run(leaves, "ls /etc/kubernetes/manifests/* /etc/kubernetes/*.conf 2>/dev/null", check=False).strip()
     good(lab.play(SITE))
-    eventually(lambda: leaves in versions(cluster), 60, "the node is back")
+    eventually(lambda: leaves in versions(cluster), 60, "the node has rejoined")
     unchanged(lab.play(SITE, *PARTS))
     good(lab.play(ROOT / "playbooks/verify.yml"))
 
 
 def test_what_is_no_node_is_not_removed(cluster: Cluster) -> None:
-    done = cluster.lab.make("remove", "SERVICE=kubernetes", "HOST=nobody")
-    assert done.returncode != 0
-    assert 'kubernetes_remove_node is "nobody", which is not a node' in done.stdout.replace('\\"', '"')
+    result = cluster.lab.make("remove", "SERVICE=kubernetes", "HOST=nobody")
+    assert result.returncode != 0
+    assert 'kubernetes_remove_node is "nobody", which is not a node' in result.stdout.replace('\\"', '"')

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What the cluster holds is what is declared: put back when somebody changed it, and nothing of others is touched."""
+"""Managed objects match the inventory: drift is reverted, and unmanaged objects are preserved."""
 
 from __future__ import annotations
 
@@ -20,8 +20,8 @@ def test_what_somebody_changed_is_put_back(cluster: Cluster) -> None:
     cluster.kubectl("-n kube-system scale deployment coredns --replicas=1")
     refused = cluster.play("verify")
     assert refused.returncode != 0
-    said = good(cluster.play("site"))
-    assert " changed " in said.partition("\nservice ")[0]
+    output = good(cluster.play("site"))
+    assert " changed " in output.partition("\nservice ")[0]
     labels = cluster.live(f"node {WORKERS[0]}")["metadata"]["labels"]
     assert (labels["platform.holdfast/pool"], labels["example.org/theirs"]) == ("application", "1")
     cluster.kubectl("-n kube-system get pdb coredns")
@@ -37,7 +37,7 @@ def test_each_zone_has_a_name_server(cluster: Cluster) -> None:
     assert zones == {"a", "b", "c"}
 
 
-# A node's credentials, and a name that is not the node's.
+# A CSR with a node's credentials for a name that does not belong to the node.
 FOREIGN = """
 cd /tmp && openssl req -new -newkey ec -pkeyopt ec_paramgen_curve:prime256v1 -nodes -keyout /dev/null \
   -subj /O=system:nodes/CN=system:node:application-a1 -addext subjectAltName=DNS:kubernetes.default 2>/dev/null \
@@ -52,17 +52,17 @@ def test_a_certificate_for_a_name_of_others_is_not_given(cluster: Cluster) -> No
         "request": cluster.lab.run(CONTROL[0], FOREIGN).strip(),
     }
     metadata = {"name": "foreign"}
-    asked = {
+    csr = {
         "apiVersion": "certificates.k8s.io/v1",
         "kind": "CertificateSigningRequest",
         "metadata": metadata,
         "spec": spec,
     }
-    cluster.kubectl("create -f - --as=system:node:application-a1 --as-group=system:nodes", json.dumps(asked))
+    cluster.kubectl("create -f - --as=system:node:application-a1 --as-group=system:nodes", json.dumps(csr))
     try:
-        done = cluster.play("site")
-        said = good(done) + done.stderr
-        assert "names kubernetes.default, which nobody declared of application-a1" in " ".join(said.split())
+        result = cluster.play("site")
+        output = good(result) + result.stderr
+        assert "names kubernetes.default, which nobody declared of application-a1" in " ".join(output.split())
         assert cluster.live("csr foreign")["status"] == {}
         assert "kubernetes.default, which nobody" in " ".join(cluster.play("verify").stdout.split())
     finally:
@@ -70,22 +70,22 @@ def test_a_certificate_for_a_name_of_others_is_not_given(cluster: Cluster) -> No
 
 
 def test_a_certificate_for_the_node_is_given_by_the_timer_s_program(cluster: Cluster) -> None:
-    """A kubelet without its certificate asks for a new one, and nobody has to run Ansible."""
+    """A kubelet that lost its certificate gets a new one without an Ansible run."""
     node = WORKERS[1]
     cluster.lab.run(node, "rm -f /var/lib/kubelet/pki/kubelet-server-* && systemctl restart kubelet")
 
-    def served() -> bool:
+    def is_serving() -> bool:
         cluster.lab.run(CONTROL[1], "systemctl start holdfast-kubernetes-approve.service")
         return "kubelet" in cluster.kubectl(
             f"get --raw /api/v1/nodes/{node}/proxy/metrics | head -c 100000", check=False
         )
 
-    eventually(served, 300, "a certificate for the kubelet", pause=3)
+    eventually(is_serving, 300, "the kubelet has a certificate", pause=3)
 
 
 @pytest.mark.full
 def test_a_volume_keeps_what_a_pod_wrote(cluster: Cluster) -> None:
-    """A directory of a node, claimed by an etcd; the next pod finds what the last one wrote."""
+    """An etcd pod claims a node directory, and the next pod reads the data that the previous pod wrote."""
     node = CONTROL[2]
     cluster.lab.run(node, "mkdir -p /srv/volumes/1")
     volume = {"node": node, "path": "/srv/volumes/1", "size": "1Gi", "class": "fast-ssd"}
@@ -126,18 +126,18 @@ def test_a_volume_keeps_what_a_pod_wrote(cluster: Cluster) -> None:
         },
     }
 
-    def etcdctl(words: str) -> str:
+    def etcdctl(arguments: str) -> str:
         address = cluster.live("pod volume")["status"]["podIP"]
-        return cluster.lab.run(CONTROL[0], f"etcdctl --endpoints=http://{address}:2379 {words}")
+        return cluster.lab.run(CONTROL[0], f"etcdctl --endpoints=http://{address}:2379 {arguments}")
 
     try:
         good(cluster.play("site", "-e", declared))
         for number in range(2):
-            both = {"apiVersion": "v1", "kind": "List", "items": [claim, pod]}
-            cluster.kubectl("apply -f -", json.dumps(both))
+            manifest = {"apiVersion": "v1", "kind": "List", "items": [claim, pod]}
+            cluster.kubectl("apply -f -", json.dumps(manifest))
             cluster.kubectl("wait pod volume --for=condition=Ready --timeout=120s")
             assert cluster.live("pod volume")["spec"]["nodeName"] == node
-            eventually(lambda: etcdctl("endpoint health") or "healthy", 60, "etcd of the pod")
+            eventually(lambda: etcdctl("endpoint health") or "healthy", 60, "the pod's etcd is healthy")
             if number:
                 assert etcdctl("get kept --print-value-only").strip() == "yes"
             else:

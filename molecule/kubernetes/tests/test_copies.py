@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""There is a way back from the first run on."""
+"""A backup exists from the first deployment on."""
 
 from __future__ import annotations
 
@@ -19,8 +19,8 @@ print(restic["json"].dumps({name: [copy.time for copy in copies] for name, copie
 
 
 def test_the_run_that_founds_a_cluster_makes_its_first_copies(cluster: Cluster) -> None:
-    """The timer waits for the next full hour."""
-    founded = restic.when(cluster.live("namespace kube-system")["metadata"]["creationTimestamp"])
-    copies = json.loads(cluster.lab.run(CONTROL[0], "python3 -", LISTED))
-    assert len(copies) == 2
-    assert all(min(times) < founded + 900 for times in copies.values()), (founded, copies)
+    """The timer does not fire until the next full hour."""
+    bootstrapped = restic.when(cluster.live("namespace kube-system")["metadata"]["creationTimestamp"])
+    backups = json.loads(cluster.lab.run(CONTROL[0], "python3 -", LISTED))
+    assert len(backups) == 2
+    assert all(min(times) < bootstrapped + 900 for times in backups.values()), (bootstrapped, backups)

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What every node has: a way to the API that is its own, and a kubelet with the site's settings."""
+"""Every node has a local API load balancer and a kubelet with the site's settings."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ from tests.waiting import eventually
 KUBECTL = "kubectl --kubeconfig /etc/kubernetes/admin.conf"
 JOIN_GROUP = "system:bootstrappers:kubeadm:default-node-token"
 METRICS_GROUP = "system:bootstrappers:holdfast-metrics"
-#: What the lock file has for nodes; other services have the rest.
+#: The lock file's artifacts for nodes. The rest belong to other services.
 PROGRAMS = "cni-plugins,containerd,coredns,etcd,flannel,kube-network-policies,kubernetes,metrics-server,pause"
 
 
@@ -32,16 +32,16 @@ def test_the_balancer_serves_its_own_node_alone(lab: RunningLab) -> None:
 def test_the_package_of_the_balancer_runs_nothing_of_its_own(lab: RunningLab) -> None:
     for host in lab.group("kubernetes_node"):
         lab.run(host, "systemctl start haproxy", check=False)  # as at boot
-        shown = lab.run(host, "systemctl is-active haproxy kubernetes-balancer", check=False).split()
-        assert shown == ["inactive", "active"], host
+        states = lab.run(host, "systemctl is-active haproxy kubernetes-balancer", check=False).split()
+        assert states == ["inactive", "active"], host
 
 
 def test_kubelets_have_the_settings_of_the_site(lab: RunningLab) -> None:
     control = lab.group("kubernetes")[0]
     for host in lab.group("kubernetes_node"):
-        answer = lab.run(control, f"{KUBECTL} get --raw /api/v1/nodes/{host}/proxy/configz")
-        config = json.loads(answer)["kubeletconfig"]
-        wanted = {
+        response = lab.run(control, f"{KUBECTL} get --raw /api/v1/nodes/{host}/proxy/configz")
+        config = json.loads(response)["kubeletconfig"]
+        expected = {
             "protectKernelDefaults": True,
             "seccompDefault": True,
             "podPidsLimit": 4096,
@@ -50,8 +50,8 @@ def test_kubelets_have_the_settings_of_the_site(lab: RunningLab) -> None:
             "tlsMinVersion": "VersionTLS12",
             "cgroupDriver": "systemd",
         }
-        assert {key: config.get(key) for key in wanted} == wanted, host
-        # kubeadm's own are in force beside them.
+        assert {key: config.get(key) for key in expected} == expected, host
+        # kubeadm's settings also apply.
         assert (config["authorization"]["mode"], config["authentication"]["anonymous"]["enabled"]) == ("Webhook", False)
         assert config.get("readOnlyPort", 0) == 0
         assert all("GCM" in suite or "CHACHA20" in suite for suite in config["tlsCipherSuites"])
@@ -60,37 +60,39 @@ def test_kubelets_have_the_settings_of_the_site(lab: RunningLab) -> None:
 @pytest.mark.full  # two runs over all nodes
 def test_a_changed_size_of_packets_reaches_nodes_that_have_joined(lab: RunningLab) -> None:
     node = lab.group("kubernetes_node")[-1]
-    written = "/etc/cni/net.d/10-containerd-net.conflist"
+    conflist = "/etc/cni/net.d/10-containerd-net.conflist"
 
-    def size() -> int:
-        return int(json.loads(lab.run(node, f"cat {written}"))["plugins"][0]["mtu"])
+    def mtu() -> int:
+        return int(json.loads(lab.run(node, f"cat {conflist}"))["plugins"][0]["mtu"])
 
     play = (ROOT / "playbooks/site.yml", "--tags", "kubernetes_node")
-    before = size()
+    before = mtu()
     try:
         good(lab.play(*play, "-e", "kubernetes_node_pod_mtu=1400"))
-        assert size() == 1400
+        assert mtu() == 1400
     finally:
         good(lab.play(*play))
-    assert size() == before
+    assert mtu() == before
 
 
 def test_nodes_have_what_mirror_list_tells_and_nothing_else(lab: RunningLab) -> None:
-    shown = good(lab.make("mirror-list", f"NAMES={PROGRAMS}"))
-    listed = {tuple(row.split()[:2]) for row in shown.splitlines() if " go module " in row or " this collection" in row}
-    of_image = {
+    output = good(lab.make("mirror-list", f"NAMES={PROGRAMS}"))
+    listed = {
+        tuple(row.split()[:2]) for row in output.splitlines() if " go module " in row or " this collection" in row
+    }
+    artifact_by_image = {
         image.reference: (artifact.name, artifact.version)
         for artifact in lock.load().artifacts.values()
         for image in artifact.images
     }
-    fetched = set()
+    installed = set()
     for host in lab.group("kubernetes_node"):
         for path in lab.run(host, "cd /opt/holdfast/artifacts && ls -d */*-*").split():
             name, _, rest = path.partition("/")
-            fetched.add((name, rest.rpartition("-")[0]))
+            installed.add((name, rest.rpartition("-")[0]))
         references = lab.run(host, "ctr --namespace k8s.io images ls --quiet").split()
-        fetched |= {of_image[one] for one in references if not one.startswith("sha256:")}
-    assert fetched == listed
+        installed |= {artifact_by_image[reference] for reference in references if not reference.startswith("sha256:")}
+    assert installed == listed
 
 
 def test_nothing_is_left_that_lets_a_host_join_under_any_name(cluster: Cluster) -> None:
@@ -107,5 +109,5 @@ def test_nothing_is_left_that_lets_a_host_join_under_any_name(cluster: Cluster) 
         holder = f"--as system:bootstrap:abcdef --as-group system:bootstrappers --as-group {group}"
         return cluster.kubectl(f"auth can-i create certificatesigningrequests {holder}", check=False).strip()
 
-    eventually(lambda: groups() == [METRICS_GROUP], 180, "only the token of Prometheus is left")
+    eventually(lambda: groups() == [METRICS_GROUP], 180, "only the Prometheus token remains")
     assert (may_join(METRICS_GROUP), may_join(JOIN_GROUP)) == ("no", "yes")

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A person gets into the cluster with the file that the playbook writes for them."""
+"""A user can access the cluster with the kubeconfig that the playbook issues."""
 
 from __future__ import annotations
 
@@ -21,13 +21,13 @@ WHO = "file=$(mktemp); cat > $file; kubectl --kubeconfig $file auth whoami -o js
 
 def test_a_file_lets_a_person_in_by_name_and_groups_for_its_time(cluster: Cluster, tmp_path: Path) -> None:
     file = tmp_path / "anna.kubeconfig"
-    asked = {"kubeconfig_user": "anna", "kubeconfig_groups": "developers,sales", "kubeconfig_for": "2h"}
-    given = json.dumps({**asked, "kubeconfig_file": str(file)})
-    good(cluster.lab.play(ROOT / "playbooks/kubeconfig.yml", "-e", given))
+    variables = {"kubeconfig_user": "anna", "kubeconfig_groups": "developers,sales", "kubeconfig_for": "2h"}
+    extra_vars = json.dumps({**variables, "kubeconfig_file": str(file)})
+    good(cluster.lab.play(ROOT / "playbooks/kubeconfig.yml", "-e", extra_vars))
     text = file.read_text(encoding="utf-8")
-    found = json.loads(cluster.lab.run(CONTROL[0], WHO, text))["status"]["userInfo"]
-    assert found["username"] == "anna"
-    assert set(found["groups"]) == {"developers", "sales", "system:authenticated"}
+    user_info = json.loads(cluster.lab.run(CONTROL[0], WHO, text))["status"]["userInfo"]
+    assert user_info["username"] == "anna"
+    assert set(user_info["groups"]) == {"developers", "sales", "system:authenticated"}
     certificate = base64.b64decode(json.loads(text)["users"][0]["user"]["client-certificate-data"])
-    left = x509.load_pem_x509_certificate(certificate).not_valid_after_utc - datetime.now(UTC)
-    assert timedelta(hours=1, minutes=50) < left <= timedelta(hours=2)
+    remaining = x509.load_pem_x509_certificate(certificate).not_valid_after_utc - datetime.now(UTC)
+    assert timedelta(hours=1, minutes=50) < remaining <= timedelta(hours=2)

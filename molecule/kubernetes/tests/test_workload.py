@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What a workload needs of the cluster: pods reach each other across zones, by service and by name."""
+"""Workload connectivity: pods reach each other across zones, by Service and by DNS name."""
 
 from __future__ import annotations
 
@@ -20,8 +20,8 @@ NAMESPACE = "traffic"
 
 @pytest.fixture(scope="module")
 def pods(cluster: Cluster) -> Iterator[dict[str, Any]]:
-    with servers(cluster, NAMESPACE) as found:
-        yield found
+    with servers(cluster, NAMESPACE) as pods_by_node:
+        yield pods_by_node
 
 
 def test_every_pod_reaches_every_other_one_by_address_by_service_and_by_name(
@@ -37,18 +37,18 @@ def test_every_pod_reaches_every_other_one_by_address_by_service_and_by_name(
 
 @pytest.mark.usefixtures("pods")
 def test_a_port_of_a_service_is_open_at_every_node_for_whom_the_inventory_names(cluster: Cluster) -> None:
-    """inventories/kubernetes names 30080, for nodes; nobody names 30081."""
+    """inventories/kubernetes opens port 30080 to nodes. Port 30081 is not opened."""
 
-    def answer(asking: str, node: str, port: int, patience: int) -> str:
+    def fetch(source: str, node: str, port: int, patience: int) -> str:
         url = f"http://{cluster.lab.address(node)}:{port}/health"
-        ask = f"import urllib.request; print(urllib.request.urlopen('{url}', timeout={patience}).read().decode())"
-        return cluster.lab.run(asking, f'python3 -c "{ask}" 2>&1 | tail -n 1').strip()
+        script = f"import urllib.request; print(urllib.request.urlopen('{url}', timeout={patience}).read().decode())"
+        return cluster.lab.run(source, f'python3 -c "{script}" 2>&1 | tail -n 1').strip()
 
     for node in NODES:
-        asking = NODES[NODES.index(node) - 1]
-        assert answer(asking, node, 30080, 10) == "OK", node
-        assert "timed out" in answer(asking, node, 30081, 2), node
-    assert "timed out" in answer("backup-a1", NODES[0], 30080, 2)
+        source = NODES[NODES.index(node) - 1]
+        assert fetch(source, node, 30080, 10) == "OK", node
+        assert "timed out" in fetch(source, node, 30081, 2), node
+    assert "timed out" in fetch("backup-a1", NODES[0], 30080, 2)
 
 
 def test_pods_are_in_the_network_of_their_node(cluster: Cluster, pods: dict[str, Any]) -> None:
@@ -59,30 +59,30 @@ def test_pods_are_in_the_network_of_their_node(cluster: Cluster, pods: dict[str,
 
 
 def test_logs_and_programs_of_pods_are_within_reach(cluster: Cluster, pods: dict[str, Any]) -> None:
-    """The API server believes the kubelets' certificates."""
+    """The API server trusts the kubelet certificates."""
     for node, pod in pods.items():
-        said = cluster.kubectl(f"-n {NAMESPACE} logs {pod['metadata']['name']}")
-        assert "CoreDNS" in said, node
+        logs = cluster.kubectl(f"-n {NAMESPACE} logs {pod['metadata']['name']}")
+        assert "CoreDNS" in logs, node
 
 
 def test_every_node_and_pod_has_metrics(cluster: Cluster, pods: dict[str, Any]) -> None:
-    def measured() -> bool:
+    def has_metrics() -> bool:
         nodes = json.loads(cluster.kubectl("get --raw /apis/metrics.k8s.io/v1beta1/nodes"))["items"]
-        found = json.loads(cluster.kubectl(f"get --raw /apis/metrics.k8s.io/v1beta1/namespaces/{NAMESPACE}/pods"))[
-            "items"
-        ]
-        return {one["metadata"]["name"] for one in nodes} == set(NODES) and len(found) == len(pods)
+        pod_metrics = json.loads(
+            cluster.kubectl(f"get --raw /apis/metrics.k8s.io/v1beta1/namespaces/{NAMESPACE}/pods")
+        )["items"]
+        return {node["metadata"]["name"] for node in nodes} == set(NODES) and len(pod_metrics) == len(pods)
 
-    eventually(measured, 120, "metrics of all nodes and pods", pause=3)
+    eventually(has_metrics, 120, "all nodes and pods have metrics", pause=3)
 
 
 def test_busy_pods_get_more(cluster: Cluster) -> None:
-    """As the site's namespace `shop` declares it for the Deployment `web`."""
+    """The site's `shop` namespace declares an autoscaler for the `web` Deployment."""
     container = {
         "name": "web",
         "image": coredns(cluster),
         "args": ["-dns.port", "1053"],
-        "resources": {"requests": {"cpu": "5m", "memory": "4Mi"}},  # it takes more than three times as much
+        "resources": {"requests": {"cpu": "5m", "memory": "4Mi"}},  # actual usage is over three times as much
     }
     template = {"metadata": {"labels": LABELS}, "spec": {"terminationGracePeriodSeconds": 1, "containers": [container]}}
     deployment = {

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""`status`, `switchover`, `restart` and `reboot` on control planes and workers."""
+"""`status`, `switchover`, `restart` and `reboot` on control plane nodes and workers."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ MANIFEST = "/etc/kubernetes/manifests/kube-apiserver.yaml"
 
 
 def cordoned(cluster: Cluster) -> set[str]:
-    return {one["metadata"]["name"] for one in cluster.live("nodes")["items"] if one["spec"].get("unschedulable")}
+    return {node["metadata"]["name"] for node in cluster.live("nodes")["items"] if node["spec"].get("unschedulable")}
 
 
 def shop_nodes(cluster: Cluster) -> set[str]:
@@ -40,14 +40,14 @@ def shop(cluster: Cluster) -> None:
 
 
 def test_status_lists_all_nodes_and_the_etcd_leader(holdfast: Holdfast) -> None:
-    found = holdfast.services()
-    assert found["kubernetes"]["leader"] == Kubernetes(holdfast.lab).leader()
-    assert [one["host"] for one in found["kubernetes"]["members"]] == list(CONTROL)
-    assert found["kubernetes"]["last_backup"]
-    assert found["kubernetes"]["certificate_expires"]
-    assert {one["host"] for one in found["kubernetes_node"]["members"]} == set(NODES)
-    listed = holdfast.json("backup", "list", "kubernetes")["repositories"]
-    assert [one["repository"] for one in listed if one["backups"]] == ["backup-a1", "backup-b1"]
+    services = holdfast.services()
+    assert services["kubernetes"]["leader"] == Kubernetes(holdfast.lab).leader()
+    assert [entry["host"] for entry in services["kubernetes"]["members"]] == list(CONTROL)
+    assert services["kubernetes"]["last_backup"]
+    assert services["kubernetes"]["certificate_expires"]
+    assert {entry["host"] for entry in services["kubernetes_node"]["members"]} == set(NODES)
+    repositories = holdfast.json("backup", "list", "kubernetes")["repositories"]
+    assert [entry["repository"] for entry in repositories if entry["backups"]] == ["backup-a1", "backup-b1"]
 
 
 def test_a_stopped_api_server_degrades_the_status_and_blocks_a_reboot(holdfast: Holdfast) -> None:

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What befalls Kubernetes leaves the site's own etcd on the same hosts alone, and the site's own network as it is."""
+"""Kubernetes operations do not affect the site's standalone etcd on the same hosts, or its custom CNI plugin."""
 
 from __future__ import annotations
 
@@ -21,18 +21,18 @@ PARTS = ("--tags", "etcd,kubernetes_node,kubernetes,kubernetes_content")
 
 @pytest.fixture
 def etcd(cluster: Cluster) -> Iterator[None]:
-    """The site's own: its members, their processes and what was written before are the same after a test."""
+    """Assert that a test does not change the members, processes or data of the standalone etcd."""
     site = Etcd(cluster.lab)
 
-    def found() -> object:
+    def etcd_state() -> object:
         processes = [cluster.lab.run(host, "systemctl show --value --property MainPID etcd") for host in CONTROL]
         members = json.loads(site.ctl("member list -w json", CONTROL[0]))["members"]
         return processes, members, json.loads(site.ctl("get /test/kept -w json", CONTROL[0]))["kvs"]
 
     site.ctl("put /test/kept yes", CONTROL[0])
-    before = found()
+    before = etcd_state()
     yield
-    assert found() == before
+    assert etcd_state() == before
 
 
 @pytest.mark.usefixtures("etcd")
@@ -41,23 +41,23 @@ def test_a_restore_of_kubernetes(cluster: Cluster) -> None:
     good(cluster.lab.make("backup", "SERVICE=kubernetes"))
     cluster.kubectl("create namespace late")
     good(cluster.lab.make("restore", "SERVICE=kubernetes"))
-    assert "late" not in {one["metadata"]["name"] for one in cluster.live("namespaces")["items"]}
+    assert "late" not in {item["metadata"]["name"] for item in cluster.live("namespaces")["items"]}
     unchanged(cluster.lab.play(SITE))
 
 
 @pytest.mark.usefixtures("etcd")
 def test_a_control_plane_is_removed_and_comes_back(cluster: Cluster) -> None:
     good(cluster.lab.make("remove", "SERVICE=kubernetes", f"HOST={CONTROL[2]}"))
-    assert CONTROL[2] not in {one["metadata"]["name"] for one in cluster.live("nodes")["items"]}
+    assert CONTROL[2] not in {item["metadata"]["name"] for item in cluster.live("nodes")["items"]}
     good(cluster.lab.play(SITE, *PARTS))
     unchanged(cluster.lab.play(SITE, *PARTS))
     good(cluster.lab.play(ROOT / "playbooks/verify.yml"))
 
 
 def test_no_network_of_ours_comes_back(cluster: Cluster) -> None:
-    """Not with containerd, which would write one, nor with a node that joined anew."""
+    """Neither a containerd restart, which could generate a CNI configuration, nor a rejoined node restores it."""
     for node in NODES:
         cluster.lab.run(node, "systemctl restart containerd")
         assert cluster.lab.run(node, "ls /etc/cni/net.d").split() == ["10-own.conflist"]
-    daemons = cluster.live("-n kube-system daemonsets")["items"]
-    assert not daemons, daemons
+    daemon_sets = cluster.live("-n kube-system daemonsets")["items"]
+    assert not daemon_sets, daemon_sets

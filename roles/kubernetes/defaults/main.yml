@@ -1,16 +1,16 @@
 ---
 # Members
 # -------
-# Inventory group that holds the control planes of this cluster.
+# Inventory group that contains the control plane nodes of this cluster.
 kubernetes_group: kubernetes
 
-# Hosts that are control planes: `name`, `address`, `zone` and `fqdn` each.
+# Control plane nodes, each with `name`, `address`, `zone` and `fqdn`.
 kubernetes_members: "{{ lookup('holdfast.platform.hosts', kubernetes_group) }}"
 
-# Hosts that are its nodes, likewise: what a kubelet may call itself.
+# All nodes of this cluster, each with `name`, `address`, `zone` and `fqdn`. A kubelet can only claim these identities.
 kubernetes_nodes: "{{ lookup('holdfast.platform.hosts', 'kubernetes_node') }}"
 
-# Name of the cluster; it can't change once the cluster is formed.
+# Name of the cluster. It cannot be changed after bootstrap.
 kubernetes_cluster_name: "{{ site_name | default('holdfast') }}"
 
 # Network
@@ -18,123 +18,142 @@ kubernetes_cluster_name: "{{ site_name | default('holdfast') }}"
 # Port of the API servers.
 kubernetes_api_port: "{{ lookup('holdfast.platform.port', 'kubernetes', 'api') }}"
 
-# Where every node reaches the API: the balancer on the node itself. It can't change once the cluster is formed.
+# API endpoint for all nodes, which is the node-local load balancer. It cannot be changed after bootstrap.
 kubernetes_endpoint: "127.0.0.1:{{ lookup('holdfast.platform.port', 'kubernetes_node', 'balancer') }}"
 
-# Further names and addresses under which the API is reached, such as a virtual address.
+# Additional DNS names and addresses of the API, such as a virtual IP (VIP).
 kubernetes_api_names: []
 
-# Addresses of pods and of services; they can't change once the cluster is formed. The firewall knows the first one as site_pod_network.
+# Pod CIDR. It cannot be changed after bootstrap. The firewall reads it from site_pod_network.
 kubernetes_pod_network: "{{ site_pod_network | default('10.244.0.0/16') }}"
+
+# Service CIDR. It cannot be changed after bootstrap.
 kubernetes_service_network: "{{ site_service_network | default('10.96.0.0/16') }}"
 
-# Domain of services.
+# DNS domain for Services.
 kubernetes_domain: cluster.local
 
-# Registry of the images of the control plane.
+# Registry for the control plane images.
 kubernetes_image_registry: registry.k8s.io
 
-# Programs
-# --------
-# Further flags of the API server, the controller manager and the scheduler, by name, without the dashes in front. A flag that stands here
-# takes the place of the role's own.
+# Components
+# ----------
+# Extra API server flags, by name, without the leading dashes. They override the role's flags of the same name.
 kubernetes_api_arguments: {}
+
+# Extra controller manager flags, by name, without the leading dashes. They override the role's flags of the same name.
 kubernetes_controller_manager_arguments: {}
+
+# Extra scheduler flags, by name, without the leading dashes. They override the role's flags of the same name.
 kubernetes_scheduler_arguments: {}
 
-# Seconds without a sign of life after which a node counts as lost, and its pods get no more requests. When the controller manager that
-# counts them is lost with it, another one begins anew: twice as long, at most. A kubelet that waits for a dead connection is silent for
-# 45 s (HTTP/2: 30 s without an answer, then 15 s for a ping), and is not lost.
+# Seconds without a heartbeat before a node is marked unreachable and its pods stop receiving requests. If the active controller manager fails with the node,
+# its successor restarts the count, which at most doubles the time. A healthy kubelet that waits on a dead connection is silent for 45 s (HTTP/2 waits 30 s
+# for a response, then 15 s for a ping).
 kubernetes_node_monitor_seconds: 50
 
-# Checks of kubeadm whose failure is accepted, such as SystemVerification on hosts with cgroup v1.
+# kubeadm preflight checks whose errors are ignored, such as SystemVerification on hosts with cgroup v1.
 kubernetes_ignored_checks: []
 
 # etcd
 # ----
-# Milliseconds between heartbeats, and without one before a follower stands for election; raise both on links between sites.
+# Heartbeat interval of the cluster's etcd, in milliseconds. Increase it for links between sites.
 kubernetes_etcd_heartbeat_interval: 100
+
+# Milliseconds without a heartbeat before an etcd follower starts an election. Increase it for links between sites.
 kubernetes_etcd_election_timeout: 1000
 
-# Largest size of the database, in bytes. etcd stops writing when it is reached.
+# Maximum size of the cluster's etcd database, in bytes. etcd refuses writes when the database reaches it.
 kubernetes_etcd_quota_backend_bytes: 8589934592
 
 # Security
 # --------
-# Pod Security level of namespaces that don't say one: what is refused, and what is warned of and written to the audit log.
+# Pod Security level that is enforced in namespaces that do not set one.
 kubernetes_pod_security_enforce: baseline
+
+# Pod Security level for warnings and audit log entries in namespaces that do not set one.
 kubernetes_pod_security_warn: restricted
 
-# Namespaces that are left out of it: the system's own.
+# Namespaces that are exempt from Pod Security Admission, such as system namespaces.
 kubernetes_pod_security_exempt: [kube-system]
 
-# Audit log: days and number of files that are kept, and the size of one in MB (CIS Kubernetes Benchmark 1.12, 1.2.17 to 1.2.19).
+# Days to keep audit log files (CIS Kubernetes Benchmark 1.12, 1.2.17 to 1.2.19).
 kubernetes_audit_days: 30
+
+# Number of rotated audit log files to keep.
 kubernetes_audit_files: 10
+
+# Size in MB at which the audit log is rotated.
 kubernetes_audit_megabytes: 100
 
-# Who lets people in besides the site: OpenID Connect issuers by a name of yours. `url` (https) and `audiences` (client ids) as the issuer has
-# them; `username` and `groups`, the claims that name a person and their groups (`sub` and `groups`); `required`, claims with the value that
-# they have to have; `ca`, PEM, where the issuer's certificate is not a public one's. In the cluster they are called `<name>:<username>`.
+# OpenID Connect issuers that authenticate users in addition to the site, keyed by a name of your choice. `url` (https) and `audiences` (client IDs) must
+# match the issuer. `username` and `groups` are the claims for the user and group names (by default `sub` and `groups`). `required` maps claims to the values
+# they must have. `ca` (PEM) is needed if the issuer uses a private CA. In the cluster, users are named `<name>:<username>`.
 kubernetes_oidc: {}
 
-# How long certificates of the control plane are good.
+# Validity of the control plane certificates, in days.
 kubernetes_certificate_days: 365
 
-# Days of life left with which a run renews them, one control plane at a time: a third of their life.
+# Days before expiry at which a deployment renews the control plane certificates, one node at a time. Defaults to a third of their lifetime.
 kubernetes_certificate_renew_days: "{{ (kubernetes_certificate_days | int / 3) | int }}"
 
-# The cluster's authorities: private key and certificate each, PEM; the first one signs, all are trusted.
+# Cluster CAs, each a private key and certificate in PEM format. The first CA signs; all are trusted.
 kubernetes_ca: "{{ query('holdfast.platform.secret', 'kubernetes/ca', version='accepted') }}"
+
+# CAs of the cluster's etcd, each a private key and certificate in PEM format. The first CA signs; all are trusted.
 kubernetes_etcd_ca: "{{ query('holdfast.platform.secret', 'kubernetes/etcd_ca', version='accepted') }}"
+
+# Front proxy CAs, each a private key and certificate in PEM format. The first CA signs; all are trusted.
 kubernetes_front_proxy_ca: "{{ query('holdfast.platform.secret', 'kubernetes/front_proxy_ca', version='accepted') }}"
 
-# Keys of the tokens of service accounts, PEM; the first one signs, all are taken.
+# Signing keys for service account tokens, in PEM format. The first key signs; tokens from all keys are accepted.
 kubernetes_service_account_keys: "{{ query('holdfast.platform.secret', 'kubernetes/service_account', version='accepted') }}"
 
-# Keys that Secrets are encrypted with in etcd, base64 of 32 bytes; the first one is written with, all are read with.
+# Keys that encrypt Secrets in etcd, each 32 bytes in base64. The first key encrypts; all keys can decrypt.
 kubernetes_encryption_keys: "{{ query('holdfast.platform.secret', 'kubernetes/encryption', version='accepted') }}"
 
 # Backup
 # ------
-# Where copies go: `name`, `address`, `port`, `user`, `known_hosts` and `every` (seconds between two copies) of each repository. An empty list
-# makes no backups.
+# Backup repositories, each with `name`, `address`, `port`, `user`, `known_hosts` and `every` (the backup interval in seconds). An empty list disables
+# backups.
 kubernetes_backup_repositories: "{{ lookup('holdfast.platform.backup_repositories', 'kubernetes') }}"
 
-# Passphrase of the repositories, and the key that their hosts know the control planes by.
+# Passphrase that encrypts the backups.
 kubernetes_backup_passphrase: "{{ lookup('holdfast.platform.secret', 'kubernetes/backup') }}"
+
+# Private SSH key that the control plane nodes use to log in to the backup stores.
 kubernetes_backup_ssh_key: "{{ lookup('holdfast.platform.secret', 'kubernetes/backup_ssh') }}"
 
-# When a copy is made, as systemd.time(7) writes it.
+# Backup schedule, as a systemd.time(7) calendar expression.
 kubernetes_backup_calendar: hourly
 
-# How many copies are kept of each period.
+# Number of backups to keep for each period.
 kubernetes_backup_keep: {hourly: 24, daily: 7, weekly: 4, monthly: 12}
 
 # Restore
 # -------
-# Copy that the verb `restore` takes: its id, or a time (the newest copy before it); empty is the newest. The name of a control plane
-# takes none, and lets that one go on alone with its data, when etcd's quorum is lost for good.
-# `holdfast restore kubernetes --to TIME` sets it.
+# Backup to restore: a backup ID, or a time (the latest backup before it). An empty string selects the latest backup. If etcd has permanently lost quorum,
+# name the surviving control plane node instead: it continues alone with its own data, and no backup is used. `holdfast restore kubernetes --to TIME` sets
+# this variable.
 kubernetes_restore_time: ""
 
 # Upgrade
 # -------
-# How many workers of a zone are drained and upgraded at the same time; control planes go one by one.
+# Number of workers in a zone to drain and upgrade concurrently. Control plane nodes are upgraded one at a time.
 kubernetes_upgrade_workers: 1
 
 # Removal
 # -------
-# Node that the verb `remove` takes out of the cluster, dead or alive; `holdfast remove HOST` sets it.
+# Node that the `remove` operation removes from the cluster, whether it is up or down; `holdfast remove HOST` sets it.
 kubernetes_remove_node: "{{ remove_host | default('') }}"
 
-# Seconds until it has to be empty.
+# Timeout for draining the node that is being removed, in seconds.
 kubernetes_remove_timeout: 300
 
-# Whether the data of a control plane's etcd are deleted, too. They are kept as /var/lib/kubernetes/etcd/removed otherwise.
+# Whether to also delete the etcd data of a removed control plane node. Otherwise, the data is kept in /var/lib/kubernetes/etcd/removed.
 kubernetes_remove_data: false
 
 # Rotation
 # --------
-# Phase that the verb `rotate` carries out; playbooks/rotate.yml sets it.
+# Phase that the `rotate` operation performs; playbooks/rotate.yml sets it.
 kubernetes_rotation_phase: "{{ rotation_phase | default('added') }}"

@@ -1,24 +1,24 @@
 ---
 argument_specs:
   main:
-    short_description: Form a kubeadm cluster or keep its control planes as declared
-    description: The variables of defaults/main.yml, with their types.
+    short_description: Bootstrap a kubeadm cluster or converge its control plane nodes
+    description: The variables in defaults/main.yml, with their types.
     options:
       kubernetes_group:
-        description: Inventory group that holds the control planes of this cluster.
+        description: Inventory group that contains the control plane nodes of this cluster.
         type: str
         default: kubernetes
       kubernetes_members:
-        description: 'Hosts that are control planes: name, address, zone and fqdn each. By default those of kubernetes_group.'
+        description: Control plane nodes, each with `name`, `address`, `zone` and `fqdn`. Defaults to the hosts in kubernetes_group.
         type: list
         elements: dict
       kubernetes_nodes:
-        description: 'Hosts that are nodes of this cluster: name, address, zone and fqdn each. By default those of the group
-          kubernetes_node.'
+        description: All nodes of this cluster, each with `name`, `address`, `zone` and `fqdn`. A kubelet can only claim these identities. Defaults to the
+          hosts in the kubernetes_node group.
         type: list
         elements: dict
       kubernetes_cluster_name:
-        description: Name of the cluster; it can't change once the cluster is formed.
+        description: Name of the cluster. It cannot be changed after bootstrap.
         type: str
         default: site_name | default('holdfast')
       kubernetes_api_port:
@@ -26,66 +26,67 @@ argument_specs:
         type: int
         default: 6443
       kubernetes_endpoint:
-        description: 'Where every node reaches the API: the balancer on the node itself. It can''t change once the cluster
-          is formed.'
+        description: API endpoint for all nodes, which is the node-local load balancer. It cannot be changed after bootstrap.
         type: str
         default: 127.0.0.1:<lookup('holdfast.platform.port', 'kubernetes_node', 'balancer')>
       kubernetes_api_names:
-        description: Further names and addresses under which the API is reached, such as a virtual address.
+        description: Additional DNS names and addresses of the API, such as a virtual IP (VIP).
         type: list
         elements: str
         default: []
       kubernetes_pod_network:
-        description: Network of the pods. It can't change once the cluster is formed.
+        description: Pod CIDR. It cannot be changed after bootstrap. The firewall reads it from site_pod_network.
         type: str
         default: site_pod_network | default('10.244.0.0/16')
       kubernetes_service_network:
-        description: Network of the services. It can't change once the cluster is formed.
+        description: Service CIDR. It cannot be changed after bootstrap.
         type: str
         default: site_service_network | default('10.96.0.0/16')
       kubernetes_domain:
-        description: DNS domain of the services.
+        description: DNS domain for Services.
         type: str
         default: cluster.local
       kubernetes_image_registry:
-        description: Registry of the images of the control plane.
+        description: Registry for the control plane images.
         type: str
         default: registry.k8s.io
       kubernetes_api_arguments:
-        description: Further flags of the API server, by name, without the dashes in front.
+        description: Extra API server flags, by name, without the leading dashes. They override the role's flags of the same name.
         type: dict
         default: {}
       kubernetes_controller_manager_arguments:
-        description: Further flags of the controller manager, by name, without the dashes in front.
+        description: Extra controller manager flags, by name, without the leading dashes. They override the role's flags of the same name.
         type: dict
         default: {}
       kubernetes_scheduler_arguments:
-        description: Further flags of the scheduler, by name, without the dashes in front.
+        description: Extra scheduler flags, by name, without the leading dashes. They override the role's flags of the same name.
         type: dict
         default: {}
       kubernetes_node_monitor_seconds:
-        description: Seconds without a sign of life after which a node counts as lost, and its pods get no more requests.
+        description: Seconds without a heartbeat before a node is marked unreachable and its pods stop receiving requests. If the active controller manager
+          fails with the node, its successor restarts the count, which at most doubles the time. A healthy kubelet that waits on a dead connection is silent
+          for 45 s (HTTP/2 waits 30 s for a response, then 15 s for a ping).
         type: int
         default: 50
       kubernetes_ignored_checks:
-        description: Checks of kubeadm whose failure is accepted, such as SystemVerification on hosts with cgroup v1.
+        description: kubeadm preflight checks whose errors are ignored, such as SystemVerification on hosts with cgroup v1.
         type: list
         elements: str
         default: []
       kubernetes_etcd_heartbeat_interval:
-        description: Milliseconds between heartbeats of the cluster's etcd.
+        description: Heartbeat interval of the cluster's etcd, in milliseconds. Increase it for links between sites.
         type: int
         default: 100
       kubernetes_etcd_election_timeout:
-        description: Milliseconds without a heartbeat after which the cluster's etcd chooses another leader.
+        description: Milliseconds without a heartbeat before an etcd follower starts an election. Increase it for links between sites.
         type: int
         default: 1000
       kubernetes_etcd_quota_backend_bytes:
-        description: Largest size of the cluster's etcd database, in bytes. Nothing can be written when it is reached.
+        description: Maximum size of the cluster's etcd database, in bytes. etcd refuses writes when the database reaches it.
         type: int
         default: 8589934592
       kubernetes_pod_security_enforce:
-        description: Pod Security level that is enforced in namespaces that name none.
+        description: Pod Security level that is enforced in namespaces that do not set one.
         type: str
         choices:
           - privileged
@@ -93,7 +94,7 @@ argument_specs:
           - restricted
         default: baseline
       kubernetes_pod_security_warn:
-        description: Pod Security level that is warned of in namespaces that name none.
+        description: Pod Security level for warnings and audit log entries in namespaces that do not set one.
         type: str
         choices:
           - privileged
@@ -101,90 +102,89 @@ argument_specs:
           - restricted
         default: restricted
       kubernetes_pod_security_exempt:
-        description: Namespaces where no Pod Security level holds, such as the system's own.
+        description: Namespaces that are exempt from Pod Security Admission, such as system namespaces.
         type: list
         elements: str
         default:
           - kube-system
       kubernetes_audit_days:
-        description: Days that files of the audit log are kept.
+        description: Days to keep audit log files (CIS Kubernetes Benchmark 1.12, 1.2.17 to 1.2.19).
         type: int
         default: 30
       kubernetes_audit_files:
-        description: How many old files of the audit log are kept.
+        description: Number of rotated audit log files to keep.
         type: int
         default: 10
       kubernetes_audit_megabytes:
-        description: Size in MB at which the audit log begins a new file.
+        description: Size in MB at which the audit log is rotated.
         type: int
         default: 100
       kubernetes_oidc:
-        description: 'Who lets people in besides the site: OpenID Connect issuers by a name of yours. `url` (https) and `audiences`
-          (client ids) as the issuer has them; `username` and `groups`, the claims that name a person and their groups (`sub`
-          and `groups`); `required`, claims with the value that they have to have; `ca`, PEM, where the issuer''s certificate
-          is not a public one''s. In the cluster they are called `<name>:<username>`.'
+        description: OpenID Connect issuers that authenticate users in addition to the site, keyed by a name of your choice. `url` (https) and `audiences`
+          (client IDs) must match the issuer. `username` and `groups` are the claims for the user and group names (by default `sub` and `groups`). `required`
+          maps claims to the values they must have. `ca` (PEM) is needed if the issuer uses a private CA. In the cluster, users are named `<name>:<username>`.
         type: dict
         default: {}
       kubernetes_certificate_days:
-        description: Days that certificates of the control planes are valid.
+        description: Validity of the control plane certificates, in days.
         type: int
         default: 365
       kubernetes_certificate_renew_days:
-        description: Days before their end at which a run renews the control planes' certificates, one control plane at a
-          time.
+        description: Days before expiry at which a deployment renews the control plane certificates, one node at a time. Defaults to a third of their
+          lifetime.
         type: int
         default: 121
       kubernetes_ca:
-        description: 'The cluster''s own CA: private key and certificate, PEM. The first one signs, all in the list are trusted.
-          By default the site''s secret kubernetes/ca.'
+        description: Cluster CAs, each a private key and certificate in PEM format. The first CA signs; all are trusted. Defaults to the site secret
+          kubernetes/ca.
         type: list
         elements: str
         no_log: true
       kubernetes_etcd_ca:
-        description: 'The CA of the cluster''s etcd: private key and certificate, PEM. The first one signs, all in the list
-          are trusted. By default the site''s secret kubernetes/etcd_ca.'
+        description: CAs of the cluster's etcd, each a private key and certificate in PEM format. The first CA signs; all are trusted. Defaults to the site
+          secret kubernetes/etcd_ca.
         type: list
         elements: str
         no_log: true
       kubernetes_front_proxy_ca:
-        description: 'The CA of the front proxy: private key and certificate, PEM. The first one signs, all in the list are
-          trusted. By default the site''s secret kubernetes/front_proxy_ca.'
+        description: Front proxy CAs, each a private key and certificate in PEM format. The first CA signs; all are trusted. Defaults to the site secret
+          kubernetes/front_proxy_ca.
         type: list
         elements: str
         no_log: true
       kubernetes_service_account_keys:
-        description: Keys that sign the tokens of service accounts, PEM. The first one signs, tokens of all in the list are
-          accepted. By default the site's secret kubernetes/service_account.
+        description: Signing keys for service account tokens, in PEM format. The first key signs; tokens from all keys are accepted. Defaults to the site
+          secret kubernetes/service_account.
         type: list
         elements: str
         no_log: true
       kubernetes_encryption_keys:
-        description: Keys that encrypt Secrets in etcd, base64 of 32 bytes. The first one encrypts, all in the list can read.
-          By default the site's secret kubernetes/encryption.
+        description: Keys that encrypt Secrets in etcd, each 32 bytes in base64. The first key encrypts; all keys can decrypt. Defaults to the site secret
+          kubernetes/encryption.
         type: list
         elements: str
         no_log: true
       kubernetes_backup_repositories:
-        description: 'Where copies go: name, address, port, user, known_hosts and every (seconds between two copies) of each
-          store. An empty list makes no backups. By default the site''s backup stores.'
+        description: Backup repositories, each with `name`, `address`, `port`, `user`, `known_hosts` and `every` (the backup interval in seconds). An empty
+          list disables backups. Defaults to the site's backup stores.
         type: list
         elements: dict
       kubernetes_backup_passphrase:
-        description: Passphrase that encrypts the copies.
+        description: Passphrase that encrypts the backups.
         type: str
         no_log: true
         default: lookup('holdfast.platform.secret', 'kubernetes/backup')
       kubernetes_backup_ssh_key:
-        description: Private key with which the control planes log in to the backup stores.
+        description: Private SSH key that the control plane nodes use to log in to the backup stores.
         type: str
         no_log: true
         default: lookup('holdfast.platform.secret', 'kubernetes/backup_ssh')
       kubernetes_backup_calendar:
-        description: When a copy is made, as systemd.time(7) writes it.
+        description: Backup schedule, as a systemd.time(7) calendar expression.
         type: str
         default: hourly
       kubernetes_backup_keep:
-        description: How many copies are kept of each period.
+        description: Number of backups to keep for each period.
         type: dict
         default:
           hourly: 24
@@ -192,29 +192,29 @@ argument_specs:
           weekly: 4
           monthly: 12
       kubernetes_restore_time:
-        description: 'Copy that a restore takes: its id, or a time (the newest copy before it); empty for the newest. Or the
-          name of the last control plane, which then goes on alone.'
+        description: 'Backup to restore: a backup ID, or a time (the latest backup before it). An empty string selects the latest backup. If etcd has
+          permanently lost quorum, name the surviving control plane node instead: it continues alone with its own data, and no backup is used.
+          `holdfast restore kubernetes --to TIME` sets this variable.'
         type: str
         default: ''
       kubernetes_upgrade_workers:
-        description: How many workers of a zone are drained and upgraded at the same time; control planes go one by one.
+        description: Number of workers in a zone to drain and upgrade concurrently. Control plane nodes are upgraded one at a time.
         type: int
         default: 1
       kubernetes_remove_node:
-        description: Node that the verb remove takes out of the cluster, dead or alive; holdfast remove HOST sets it.
+        description: Node that the `remove` operation removes from the cluster, whether it is up or down; `holdfast remove HOST` sets it.
         type: str
         default: remove_host | default('')
       kubernetes_remove_timeout:
-        description: Seconds until a node that is removed has to be empty.
+        description: Timeout for draining the node that is being removed, in seconds.
         type: int
         default: 300
       kubernetes_remove_data:
-        description: Whether the data of a control plane's etcd are deleted, too. They are kept as /var/lib/kubernetes/etcd/removed
-          otherwise.
+        description: Whether to also delete the etcd data of a removed control plane node. Otherwise, the data is kept in /var/lib/kubernetes/etcd/removed.
         type: bool
         default: false
       kubernetes_rotation_phase:
-        description: Phase that the verb `rotate` carries out; playbooks/rotate.yml sets it.
+        description: Phase that the `rotate` operation performs; playbooks/rotate.yml sets it.
         type: str
         choices:
           - added
@@ -224,30 +224,30 @@ argument_specs:
           - retired
         default: added
   verify:
-    short_description: Check the control planes of a Kubernetes cluster
-    description: Reads only. Takes the variables of the entry point main.
+    short_description: Check the control plane nodes of a Kubernetes cluster
+    description: Read-only. Takes the variables of the main entry point.
     options: {}
   backup:
-    short_description: Copy a Kubernetes cluster now
-    description: Takes the variables of the entry point main. What the timer on the control planes does every hour.
+    short_description: Back up a Kubernetes cluster now
+    description: Takes the variables of the main entry point. Takes the same backup as the hourly timer on the control plane nodes.
     options: {}
   restore:
-    short_description: Bring a Kubernetes cluster back from a copy
-    description: Takes the variables of the entry point main. All control planes at once; their old data are kept aside.
+    short_description: Restore a Kubernetes cluster from a backup
+    description: Takes the variables of the main entry point. Restores all control plane nodes at once, and keeps their previous data.
     options: {}
   rotate:
-    short_description: The part of a Kubernetes cluster in a rotation
-    description: Takes the variables of the entry point main. Can be run any number of times.
+    short_description: Perform a rotation phase on a Kubernetes cluster
+    description: Takes the variables of the main entry point. Safe to rerun.
     options: {}
   upgrade:
-    short_description: Bring a Kubernetes cluster to the version of the lock file
-    description: Takes the variables of the entry point main. API servers first, then one node after the other, drained.
+    short_description: Upgrade a Kubernetes cluster to the version in the lock file
+    description: Takes the variables of the main entry point. Upgrades the API servers first, then drains and upgrades one node at a time.
     options: {}
   remove:
-    short_description: Take a node out of a Kubernetes cluster
-    description: Takes the variables of the entry point main. The node may be dead; a control plane leaves etcd, too.
+    short_description: Remove a node from a Kubernetes cluster
+    description: Takes the variables of the main entry point. The node may be down. A control plane node is also removed from etcd.
     options: {}
   drill:
-    short_description: Prove the newest copy of a Kubernetes cluster
-    description: Takes the variables of the entry point main. The cluster is only read; what the drill starts it removes.
+    short_description: Test the latest backup of a Kubernetes cluster
+    description: Takes the variables of the main entry point. Only reads from the cluster, and removes everything that the drill starts.
     options: {}

@@ -1,5 +1,5 @@
 ---
-# What the rest of the house knows of a cluster's control planes.
+# Service descriptor for the Kubernetes control plane nodes.
 title: Kubernetes control planes
 tier: app
 kind: quorum
@@ -13,15 +13,15 @@ flows:
   - {from: kubernetes, to: etcd_client}
   - {from: kubernetes, to: etcd_peer}
 secrets:
-  # The cluster's own authorities, which all control planes have; kubeadm makes leaves of them.
+  # The cluster's CAs. Every control plane node has them, and kubeadm issues leaf certificates from them.
   ca: {kind: ca, rotation: dual}
   etcd_ca: {kind: ca, rotation: dual}
   front_proxy_ca: {kind: ca, rotation: dual}
-  # Signs the tokens of service accounts.
+  # Signs service account tokens.
   service_account: {kind: ec_key, lifetime: 365d, rotation: dual}
   # Encrypts Secrets in etcd.
   encryption: {alphabet: base64, length: 32, lifetime: 365d, rotation: dual}
-  # Prometheus shows it to API servers and kubelets.
+  # Prometheus uses this token to authenticate to API servers and kubelets.
   metrics: {alphabet: bootstrap, rotation: dual}
 inputs:
   kubernetes_oidc: {url: str, audiences: list, username: str, groups: str, required: dict, ca: str}

@@ -1,6 +1,6 @@
 ---
-# The leader of etcd makes the copy; the others leave it to it.
-- name: Copy the cluster
+# Only the etcd leader takes the backup.
+- name: Back up the cluster
   ansible.builtin.import_role:
     name: holdfast.platform._common
     tasks_from: copied.yml

@@ -18,16 +18,16 @@
       effects: "{{ __kubernetes_bundle.effects }}"
       bundles: [kubernetes]
   block:
-    - name: Keep the control plane as declared, where there is one
+    - name: Converge the control plane on existing members
       holdfast.platform.kubernetes_member:
       register: __kubernetes_member
 
-    - name: Found the cluster or join it
+    - name: Bootstrap a new cluster or join the existing cluster
       ansible.builtin.include_tasks: main/form.yml
       when: __kubernetes_member.standing != 'member'
 
-    # The timer waits for the next full hour.
-    - name: Make the first copy
+    # The timer does not fire until the next full hour.
+    - name: Take the initial backup
       holdfast.platform.restic:
         settings: "{{ __kubernetes_settings }}"
         state: begun

@@ -1,13 +1,13 @@
 ---
-- name: Bring the cluster back from a copy
+- name: Restore the cluster from a backup
   ansible.builtin.include_tasks: restore/copy.yml
   when: kubernetes_restore_time not in kubernetes_members | map(attribute='name')
 
-- name: Bring the cluster back from the control plane that is left
+- name: Recover the cluster from the surviving control plane node
   ansible.builtin.include_tasks: restore/member.yml
   when: kubernetes_restore_time in kubernetes_members | map(attribute='name')
 
-- name: Say what was done
+- name: Report the restore results
   ansible.builtin.debug:
     var: recorded_figures
   run_once: true

@@ -1,7 +1,7 @@
 ---
-# To the version of the lock file: API servers, then what kubeadm keeps in the cluster, then kubelets. Run again, it goes on where it
-# was cut off.
-- name: Judge the versions
+# Upgrades to the version in the lock file: API servers, then kubeadm's in-cluster configuration, then kubelets. A rerun resumes an
+# interrupted upgrade.
+- name: Check the versions
   holdfast.platform.kubernetes_upgrade:
     state: judged
     version: "v{{ __kubernetes_version }}"
@@ -15,17 +15,17 @@
   when: __kubernetes_due.due
   any_errors_fatal: true
   block:
-    - name: Have the programs and images ready
+    - name: Download the binaries and images
       ansible.builtin.include_role:
         name: holdfast.platform.kubernetes_node
         tasks_from: upgrade/fetched.yml
 
-    # A newer version may write what an older one can't read: there is no way back but a copy.
-    - name: Copy the cluster before its versions change
+    # A newer version may write data that an older version cannot read, so a backup is the only rollback.
+    - name: Back up the cluster before the upgrade
       ansible.builtin.include_tasks: backup.yml
       when: [__kubernetes_backups, __kubernetes_due.control_planes | length > 0, inventory_hostname in __kubernetes_here]
 
-    - name: Upgrade the API servers, one after the other
+    - name: Upgrade the API servers, one at a time
       holdfast.platform.kubernetes_upgrade:
         state: control_plane
         name: "{{ inventory_hostname }}"
@@ -35,15 +35,15 @@
         guard: "{{ __kubernetes_guard }}"
       when: [inventory_hostname in __kubernetes_here, __kubernetes_due.control_planes | length > 0]
 
-    - name: Upgrade what kubeadm keeps in the cluster
+    - name: Update kubeadm's in-cluster configuration
       holdfast.platform.kubernetes_upgrade:
         state: cluster
         version: "v{{ __kubernetes_version }}"
         config: "{{ lookup('ansible.builtin.template', __kubernetes_config) }}"
       when: inventory_hostname == __kubernetes_here[0]
 
-    # Turns of one task come in any order, so that control planes have one of their own.
-    - name: Upgrade the nodes of control planes, one after the other
+    # Hosts run a task in any order, so control plane nodes need a separate task to go first.
+    - name: Upgrade the control plane nodes, one at a time
       ansible.builtin.include_role:
         name: holdfast.platform.kubernetes_node
         tasks_from: upgrade.yml
@@ -53,7 +53,7 @@
       vars:
         upgraded_guard: "{{ __kubernetes_guard }}"
 
-    - name: Upgrade the other nodes
+    - name: Upgrade the worker nodes
       ansible.builtin.include_role:
         name: holdfast.platform.kubernetes_node
         tasks_from: upgrade.yml
@@ -61,7 +61,7 @@
       loop_control: {loop_var: __kubernetes_batch}
       when: inventory_hostname in __kubernetes_batch
 
-- name: Record what was done
+- name: Record the results for the audit log
   ansible.builtin.set_fact:
     recorded_figures: # noqa: var-naming[no-role-prefix]
       version: "v{{ __kubernetes_version }}"
@@ -69,7 +69,7 @@
       nodes: "{{ (__kubernetes_leading + __kubernetes_workers) | flatten | length }}"
   run_once: true
 
-- name: Tell what was done
+- name: Report the upgrade results
   ansible.builtin.debug:
     msg: "{{ ansible_check_mode | ternary('would upgrade', 'upgraded') }}: {{ recorded_figures }}"
   run_once: true

@@ -5,15 +5,15 @@ __kubernetes_server: "https://{{ kubernetes_endpoint }}"
 __kubernetes_certificate: "-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----"
 __kubernetes_key: "-----BEGIN PRIVATE KEY-----[^-]+-----END PRIVATE KEY-----"
 
-# What kubeadm is told; the file on the host is for people.
+# The configuration passed to kubeadm. The file on the host is only for reference.
 __kubernetes_config: "{{ role_path }}/templates/etc/kubernetes/kubeadm.yaml.j2"
 
-# Keys are for root alone; all that depends on a file is reconciled by the module, which compares the static pods.
+# Only root can read the keys. The module reconciles everything that depends on a file by comparing the static pods.
 __kubernetes_files: "{{ __kubernetes_own_files | combine(__kubernetes_backup | holdfast.platform.backup_files) }}"
 __kubernetes_own_files:
   /etc/kubernetes/pki/*.key: {mode: "0600"}
   /etc/holdfast/kubernetes/encryption.yaml: {mode: "0600"}
-  # The programs are the collection's own code: what is tested is what runs.
+  # The scripts come from the collection's own modules, so hosts run the code that is tested.
   /usr/local/lib/holdfast/kubernetes/approve:
     {mode: "0755", content: "{{ __kubernetes_interpreter ~ lookup('ansible.builtin.file', __kubernetes_sources ~ '/_kubernetes/approve.py') }}\n"}
   /usr/local/lib/holdfast/kubernetes/snapshot:
@@ -25,7 +25,7 @@ __kubernetes_own_files:
 __kubernetes_sources: "{{ role_path }}/../../plugins/module_utils"
 __kubernetes_interpreter: "#!/usr/bin/python3\n"
 
-# What is copied, and the keys without which it can't be read.
+# The backup: an etcd snapshot and the encryption keys needed to read it.
 __kubernetes_backups: "{{ kubernetes_backup_repositories | length > 0 }}"
 __kubernetes_backup_timer: holdfast-backup-kubernetes.timer
 __kubernetes_settings: /etc/holdfast/backup/kubernetes/settings.json
@@ -44,14 +44,14 @@ __kubernetes_backup:
   calendar: "{{ kubernetes_backup_calendar }}"
   keep: "{{ kubernetes_backup_keep | holdfast.platform.typed('kubernetes_backup_keep') }}"
 
-# Files that the API server reads once: their sum stands in its environment, so a change of one is a change of the pod.
+# Checksum of the files that the API server reads only at startup. It is in the pod's environment, so changing a file restarts the pod.
 __kubernetes_read_once: "{{ (lookup('ansible.builtin.template', __kubernetes_templates ~ 'audit.yaml.j2')
   ~ lookup('ansible.builtin.template', __kubernetes_templates ~ 'admission.yaml.j2')
   ~ __kubernetes_service_account_public | join ~ __kubernetes_trusted) | hash('sha256') }}"
 __kubernetes_service_account_public: "{{ [kubernetes_service_account_keys] | flatten | map('holdfast.platform.public_key') | list }}"
 __kubernetes_templates: "{{ role_path }}/templates/etc/holdfast/kubernetes/"
 
-# Whom the cluster's programs trust, whichever authority signs: they read it once, and start anew when it is another one.
+# Checksum of the trusted CAs, regardless of which one signs. Components read them only at startup, so a change restarts the components.
 __kubernetes_trusted: "{{ [kubernetes_ca, kubernetes_etcd_ca, kubernetes_front_proxy_ca] | flatten
   | map('regex_search', __kubernetes_certificate) | sort | join | hash('sha256') }}"
 
@@ -71,7 +71,7 @@ __kubernetes_api_arguments:
   service-account-extend-token-expiration: false
   tls-min-version: VersionTLS12
 __kubernetes_controller_manager_arguments:
-  cluster-signing-cert-file: /etc/kubernetes/pki/signer.crt     # ca.crt has two while the authority is rotated
+  cluster-signing-cert-file: /etc/kubernetes/pki/signer.crt     # ca.crt contains two certificates during a CA rotation
   node-monitor-grace-period: "{{ kubernetes_node_monitor_seconds }}s"
   profiling: false
   terminated-pod-gc-threshold: 1000
@@ -82,12 +82,12 @@ __kubernetes_etcd_arguments:
   heartbeat-interval: "{{ kubernetes_etcd_heartbeat_interval }}"
   quota-backend-bytes: "{{ kubernetes_etcd_quota_backend_bytes }}"
 
-# How the members of etcd are asked, and who may stop when: the cluster's lock lies in its own etcd.
+# etcd client credentials, also used by the guard, whose lock is in the cluster's own etcd.
 __kubernetes_etcd:
   ca: /etc/kubernetes/pki/etcd/ca.crt
   certificate: /etc/kubernetes/pki/etcd/healthcheck-client.crt
   key: /etc/kubernetes/pki/etcd/healthcheck-client.key
-# How etcdctl reaches the member of this host.
+# Environment for etcdctl to reach the local member.
 __kubernetes_ctl:
   ETCDCTL_ENDPOINTS: https://127.0.0.1:2379
   ETCDCTL_CACERT: "{{ __kubernetes_etcd.ca }}"
@@ -109,21 +109,21 @@ __kubernetes_units: >-
   {{ ['holdfast-kubernetes-approve.timer', 'holdfast-maintain-kubernetes.timer']
      + ([__kubernetes_backup_timer] if __kubernetes_backups else []) }}
 
-# What the steps of this cluster ask etcd with.
+# etcd connection options for this role's tasks.
 __kubernetes_access: "{{ __kubernetes_etcd | combine({'endpoints': __kubernetes_etcd_endpoints, 'user': ''}) }}"
 __kubernetes_own_server: "https://{{ __kubernetes_self.address }}:{{ kubernetes_api_port }}"
 
-# The secrets whose rotation is at the phase that is carried out; those that static pods begin anew for, and the authorities among them.
+# Secrets whose rotation is in the current phase; those among them that restart static pods; and the CAs among them.
 __kubernetes_rotating: "{{ lookup('holdfast.platform.rotating', 'kubernetes', kubernetes_rotation_phase) }}"
 __kubernetes_read_by_pods: "{{ __kubernetes_rotating | intersect(__kubernetes_authorities + ['kubernetes/service_account']) }}"
 __kubernetes_leaving_authorities: "{{ __kubernetes_rotating | intersect(__kubernetes_authorities) }}"
 __kubernetes_authorities: [kubernetes/ca, kubernetes/etcd_ca, kubernetes/front_proxy_ca]
 
-# How the control planes of this run stand, by name.
+# Membership state of each control plane node in this run, by name.
 __kubernetes_standings: "{{ dict(ansible_play_hosts | zip(ansible_play_hosts | map('extract', hostvars, ['__kubernetes_member', 'standing']))) }}"
 __kubernetes_founder: "{{ __kubernetes_standings | holdfast.platform.founder }}"
 
-# An upgrade: control planes that take part, and the nodes that are due, in batches: one control plane, some workers of one zone.
+# Upgrade: control plane nodes in this run, and batches of nodes to upgrade (one control plane node, or several workers in one zone).
 __kubernetes_here: "{{ kubernetes_members | map(attribute='name') | intersect(ansible_play_hosts) }}"
 __kubernetes_workers: >-
   {{ kubernetes_nodes | rejectattr('name', 'in', __kubernetes_here) | selectattr('name', 'in', ansible_play_hosts)
@@ -131,24 +131,24 @@ __kubernetes_workers: >-
      | map('map', attribute='name') | map('batch', kubernetes_upgrade_workers | int) | map('list') | flatten(levels=1) }}
 __kubernetes_leading: "{{ __kubernetes_here | intersect(__kubernetes_due.nodes) | batch(1) | list }}"
 
-# A removal: the node as a control plane, if it is one, and the control planes that can take it out.
+# Removal: the node's member entry if it is a control plane node, and the control plane nodes that can remove it.
 __kubernetes_nodes: "{{ kubernetes_nodes | map(attribute='name') }}"
 __kubernetes_leaving: "{{ kubernetes_members | selectattr('name', 'equalto', kubernetes_remove_node) | list }}"
 __kubernetes_helpers: "{{ __kubernetes_here | difference([kubernetes_remove_node]) }}"
 
-# What `verify` asks of a control plane.
+# Checks that `verify` runs on a control plane node.
 __kubernetes_checks:
   - argv: [kubectl, --kubeconfig, /etc/kubernetes/admin.conf, --server, "{{ __kubernetes_own_server }}", get, --raw, /readyz]
     expect: ^ok$
-    says: the API server of this control plane is not ready
+    says: the API server on this control plane node is not ready
   - argv: [kubectl, --kubeconfig, /etc/kubernetes/admin.conf, get, node, "{{ inventory_hostname }}", --output, "jsonpath={.metadata.name}"]
     expect: "^{{ inventory_hostname }}$"
-    says: the cluster doesn't know this node
+    says: this node is not registered in the cluster
   - argv: [kubeadm, certs, check-expiration]
     expect: ^admin\.conf
-    says: the certificates of the control plane can't be read
+    says: the control plane certificates cannot be read
 
-# Names and addresses that a kubelet may ask a certificate for, by node.
+# Names and addresses that a kubelet may request a certificate for, by node.
 __kubernetes_identities: >-
   {{ dict(kubernetes_nodes | map(attribute='name') | zip(kubernetes_nodes | map(attribute='name')
      | zip(kubernetes_nodes | map(attribute='fqdn'), kubernetes_nodes | map(attribute='address')) | map('list'))) }}

@@ -1,107 +1,115 @@
 ---
 # Nodes
 # -----
-# Hosts that are nodes of this cluster, and its control planes: `name`, `address`, `zone` and `fqdn` each.
+# All nodes of this cluster, each with `name`, `address`, `zone` and `fqdn`.
 kubernetes_content_hosts: "{{ lookup('holdfast.platform.hosts', 'kubernetes_node') }}"
+
+# Control plane nodes, each with `name`, `address`, `zone` and `fqdn`.
 kubernetes_content_control_planes: "{{ lookup('holdfast.platform.hosts', 'kubernetes') }}"
 
-# The region that nodes say they are in; the zone is the site's.
+# Value of the nodes' region label. The zone label comes from the site.
 kubernetes_content_region: "{{ site_name | default('holdfast') }}"
 
-# What the nodes of a pool bear: `labels`, `annotations` and `taints` by the pool's name. What is not declared any more is
-# taken away; what others have set stays.
+# Node `labels`, `annotations` and `taints`, by pool name. Entries that are no longer declared are removed; those set by others are preserved.
 kubernetes_content_pools: {}
 
-# The same of single nodes, by their names; it goes over what the pool says.
+# Node `labels`, `annotations` and `taints`, by node name. They override those of the pool.
 kubernetes_content_nodes: {}
 
 # Network
 # -------
-# Networks of pods and of services; they can't change once the cluster is formed.
+# Pod CIDR. It cannot be changed after bootstrap.
 kubernetes_content_pod_network: "{{ site_pod_network | default('10.244.0.0/16') }}"
+
+# Service CIDR. It cannot be changed after bootstrap.
 kubernetes_content_service_network: "{{ site_service_network | default('10.96.0.0/16') }}"
 
-# Port of the balancer on each node where the API answers, and of the control planes themselves.
+# Port of the node-local API load balancer.
 kubernetes_content_balancer_port: "{{ lookup('holdfast.platform.port', 'kubernetes_node', 'balancer') }}"
+
+# Port of the API servers.
 kubernetes_content_api_port: "{{ lookup('holdfast.platform.port', 'kubernetes', 'api') }}"
 
-# What connects pods of different nodes: `flannel` (vxlan), or `none` where the site brings its own network plugin. Say that with `site_cni: none` for all
-# hosts, so that containerd leaves the pods' network to it, too.
+# CNI plugin that connects pods across nodes: `flannel` (VXLAN), or `none` if the site provides a custom plugin. Set `site_cni: none` for all hosts instead of
+# this variable, so that containerd also leaves the pod network to that plugin.
 kubernetes_content_cni: "{{ site_cni | default('flannel') }}"
 
-# Manifests of the site's own network plugin. They go to the cluster with all the rest, which needs it to become ready.
+# Manifests of a custom CNI plugin. They are applied with the other objects, which need the plugin to become ready.
 kubernetes_content_cni_objects: []
 
-# Whether kube-proxy runs; not where the network plugin does its work.
+# Whether to run kube-proxy. Disable it if the CNI plugin replaces kube-proxy.
 kubernetes_content_kube_proxy: true
 
-# Whether kube-network-policies runs, and enforces network policies. Say that with `site_network_policies: true` for all hosts, so that nodes get its image.
+# Whether to run kube-network-policies, which enforces network policies. Set `site_network_policies: true` for all hosts instead of this variable, so that
+# nodes also get the image.
 kubernetes_content_network_policies: "{{ site_network_policies | default(false) }}"
 
-# Whether a plugin of the site's own enforces them. Where nothing does, `verify` says so.
+# Whether a custom CNI plugin enforces network policies; flannel does not. `verify` warns if nothing enforces them.
 kubernetes_content_enforces_policies: false
 
-# UDP port of vxlan.
+# UDP port for flannel's VXLAN traffic between nodes.
 kubernetes_content_vxlan_port: "{{ lookup('holdfast.platform.port', 'kubernetes_node', 'vxlan') }}"
 
-# Limits of connection tracking that kube-proxy sets on nodes, as KubeProxyConfiguration has them; 0 leaves the kernel's.
+# Connection tracking limits that kube-proxy sets on nodes, in KubeProxyConfiguration format. 0 keeps the kernel's value.
 kubernetes_content_conntrack: {maxPerCore: 32768, min: 131072, tcpEstablishedTimeout: 24h0m0s, tcpCloseWaitTimeout: 1h0m0s}
 
-# Names
-# -----
-# Domain of services and pods.
+# DNS
+# ---
+# DNS domain for Services and pods.
 kubernetes_content_dns_domain: cluster.local
 
-# Name servers of all other names: addresses, or a file such as the nodes' own.
+# Upstream DNS servers for names outside the cluster, as addresses or as a file such as the node's resolv.conf.
 kubernetes_content_dns_forward: [/etc/resolv.conf]
 
-# Seconds that answers about other names are kept.
+# Seconds to cache DNS responses for names outside the cluster.
 kubernetes_content_dns_cache: 30
 
-# Number of CoreDNS servers: one in each zone, which is asked by its own zone, and two at least.
+# Number of CoreDNS replicas. Defaults to one per zone, which serves that zone, and at least two.
 kubernetes_content_dns_replicas: "{{ [2, kubernetes_content_hosts | map(attribute='zone') | unique | length] | max }}"
 
 # Metrics
 # -------
-# Number of metrics servers, which tell `kubectl top` and autoscalers what pods use; 0 is none.
+# Number of metrics-server replicas, which report pod resource usage to `kubectl top` and autoscalers. 0 disables metrics-server.
 kubernetes_content_metrics_replicas: 2
 
-# Tokens with which API servers and kubelets are asked for figures, at sites with Prometheus.
+# Tokens for scraping metrics from API servers and kubelets, at sites with Prometheus.
 kubernetes_content_metrics_tokens: >-
   {{ query('holdfast.platform.secret', 'kubernetes/metrics', version='accepted')
      if lookup('holdfast.platform.sources', 'node_exporter', 'metrics') else [] }}
 
 # Storage
 # -------
-# Storage classes by their names: `provisioner` (a CSI driver; local volumes otherwise), `default`, `parameters`, `expandable`, `reclaim`
-# (Retain or Delete) and `mount_options`.
+# Storage classes by name, each with `provisioner` (a CSI driver; omit it for local volumes), `default`, `parameters`, `expandable`, `reclaim` (Retain or
+# Delete) and `mount_options`.
 kubernetes_content_storage_classes:
   fast-ssd: {}
   standard-ssd: {default: true}
 
-# Directories of nodes that pods may claim: `node`, `path` (which has to be there), `size` and `class` each.
+# Node directories that pods can claim as local volumes, each with `node`, `path` (which must exist), `size` and `class`.
 kubernetes_content_local_volumes: []
 
 # Namespaces
 # ----------
-# Namespaces by their names, each with: `labels`, `access` (groups of people by the ClusterRole that they have there), `pod_security` (`enforce` baseline,
-# `audit` and `warn` restricted), `quota` (what a ResourceQuota calls hard), `limits` (of containers, as a LimitRange has them), `deny` (true: traffic that
-# nothing allows is denied, but for questions to the name server), `allow` (specifications of NetworkPolicies by their names), `disruption_budgets` (of
-# PodDisruptionBudgets) and `autoscalers` (of HorizontalPodAutoscalers by the name of the Deployment; they keep CPU at 70 % and memory at 80 % of what pods
-# request, if `metrics` says nothing else).
+# Namespaces by name, each with `labels`, `access` (user groups by ClusterRole), `pod_security` (by default, `enforce` is baseline, and `audit` and `warn` are
+# restricted), `quota` (the hard limits of a ResourceQuota), `limits` (container limits in LimitRange format), `deny` (true by default, which denies all
+# traffic that no policy allows, except DNS queries), `allow` (NetworkPolicy specs by name), `disruption_budgets` (PodDisruptionBudget specs) and
+# `autoscalers` (HorizontalPodAutoscaler specs by Deployment name; they target 70% of requested CPU and 80% of requested memory unless `metrics` is set).
 kubernetes_content_namespaces: {}
 
-# Who may do what in all namespaces: groups of people by their ClusterRole, such as `view: [developers]`.
+# Cluster-wide permissions, as user groups by ClusterRole, such as `view: [developers]`.
 kubernetes_content_access: {}
 
-# Which pods go first when room is short: classes by their names, with `value`, `description` and `preempts` (true) each.
+# Priority classes by name, each with `value`, `description` and `preempts` (true by default). They decide which pods take precedence when resources are
+# scarce.
 kubernetes_content_priority_classes:
   infrastructure: {value: 100000, description: What applications need to run}
   application: {value: 1000, description: What serves users}
   batch: {value: -1000, preempts: false, description: What can wait}
 
-# Time
-# ----
-# Seconds until nodes have their certificates, and until all of the content is ready.
+# Timeouts
+# --------
+# Seconds to wait for nodes to get their certificates.
 kubernetes_content_nodes_timeout: 60
+
+# Seconds to wait for all declared objects to become ready.
 kubernetes_content_timeout: 300

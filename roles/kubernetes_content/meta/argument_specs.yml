@@ -1,42 +1,40 @@
 ---
 argument_specs:
   main:
-    short_description: Bring nodes and base content of a Kubernetes cluster to what is declared
-    description: The variables of defaults/main.yml, with their types.
+    short_description: Reconcile the nodes, add-ons and namespaces of a Kubernetes cluster
+    description: The variables in defaults/main.yml, with their types.
     options:
       kubernetes_content_hosts:
-        description: 'Hosts that are nodes of this cluster: name, address, zone and fqdn each. By default those of the group
-          kubernetes_node.'
+        description: All nodes of this cluster, each with `name`, `address`, `zone` and `fqdn`. Defaults to the hosts in the kubernetes_node group.
         type: list
         elements: dict
       kubernetes_content_control_planes:
-        description: 'Control planes of this cluster: name, address, zone and fqdn each. By default the hosts of the group
-          kubernetes.'
+        description: Control plane nodes, each with `name`, `address`, `zone` and `fqdn`. Defaults to the hosts in the kubernetes group.
         type: list
         elements: dict
       kubernetes_content_region:
-        description: Region that the nodes' labels name. The zone is that of the site.
+        description: Value of the nodes' region label. The zone label comes from the site.
         type: str
         default: site_name | default('holdfast')
       kubernetes_content_pools:
-        description: Labels, annotations and taints of the nodes of a pool, by the pool's name. What is no longer declared
-          is taken away; what others have set stays.
+        description: Node `labels`, `annotations` and `taints`, by pool name. Entries that are no longer declared are removed; those set by others are
+          preserved.
         type: dict
         default: {}
       kubernetes_content_nodes:
-        description: Labels, annotations and taints of single nodes, by name. They win over those of the pool.
+        description: Node `labels`, `annotations` and `taints`, by node name. They override those of the pool.
         type: dict
         default: {}
       kubernetes_content_pod_network:
-        description: Network of pods; it can't change once the cluster is formed.
+        description: Pod CIDR. It cannot be changed after bootstrap.
         type: str
         default: site_pod_network | default('10.244.0.0/16')
       kubernetes_content_service_network:
-        description: Network of services; it can't change once the cluster is formed.
+        description: Service CIDR. It cannot be changed after bootstrap.
         type: str
         default: site_service_network | default('10.96.0.0/16')
       kubernetes_content_balancer_port:
-        description: Port of the balancer on each node where the API answers.
+        description: Port of the node-local API load balancer.
         type: int
         default: 7443
       kubernetes_content_api_port:
@@ -44,39 +42,37 @@ argument_specs:
         type: int
         default: 6443
       kubernetes_content_cni:
-        description: What connects pods of different nodes, flannel, or none when the site has its own network plugin. Set
-          site_cni for all hosts instead, so that containerd knows it, too.
+        description: 'CNI plugin that connects pods across nodes: `flannel` (VXLAN), or `none` if the site provides a custom plugin. Set `site_cni: none` for
+          all hosts instead of this variable, so that containerd also leaves the pod network to that plugin.'
         type: str
         choices:
           - flannel
           - none
         default: flannel
       kubernetes_content_cni_objects:
-        description: Manifests of the site's own network plugin.
+        description: Manifests of a custom CNI plugin. They are applied with the other objects, which need the plugin to become ready.
         type: list
         elements: dict
         default: []
       kubernetes_content_kube_proxy:
-        description: Whether kube-proxy runs. Some network plugins do its work.
+        description: Whether to run kube-proxy. Disable it if the CNI plugin replaces kube-proxy.
         type: bool
         default: true
       kubernetes_content_network_policies:
-        description: 'Whether kube-network-policies runs, and enforces network policies. Say that with `site_network_policies:
-          true` for all hosts, so that nodes get its image.'
+        description: 'Whether to run kube-network-policies, which enforces network policies. Set `site_network_policies: true` for all hosts instead of this
+          variable, so that nodes also get the image.'
         type: bool
         default: false
       kubernetes_content_enforces_policies:
-        description: Whether the network plugin enforces NetworkPolicies. flannel does not. Say true for a plugin that does;
-          verify warns otherwise.
+        description: Whether a custom CNI plugin enforces network policies; flannel does not. `verify` warns if nothing enforces them.
         type: bool
         default: false
       kubernetes_content_vxlan_port:
-        description: UDP port by which flannel connects the nodes.
+        description: UDP port for flannel's VXLAN traffic between nodes.
         type: int
         default: 8472
       kubernetes_content_conntrack:
-        description: Limits of connection tracking that kube-proxy sets on nodes, as KubeProxyConfiguration has them; 0 leaves
-          the kernel's.
+        description: Connection tracking limits that kube-proxy sets on nodes, in KubeProxyConfiguration format. 0 keeps the kernel's value.
         type: dict
         default:
           maxPerCore: 32768
@@ -84,61 +80,60 @@ argument_specs:
           tcpEstablishedTimeout: 24h0m0s
           tcpCloseWaitTimeout: 1h0m0s
       kubernetes_content_dns_domain:
-        description: DNS domain of services and pods.
+        description: DNS domain for Services and pods.
         type: str
         default: cluster.local
       kubernetes_content_dns_forward:
-        description: 'Name servers for names outside of the cluster: addresses, or a file such as the nodes'' own.'
+        description: Upstream DNS servers for names outside the cluster, as addresses or as a file such as the node's resolv.conf.
         type: list
         elements: str
         default:
           - /etc/resolv.conf
       kubernetes_content_dns_cache:
-        description: Seconds that answers about names outside of the cluster are kept.
+        description: Seconds to cache DNS responses for names outside the cluster.
         type: int
         default: 30
       kubernetes_content_dns_replicas:
-        description: Number of CoreDNS servers. By default one for each zone, and at least two.
+        description: Number of CoreDNS replicas. Defaults to one per zone, which serves that zone, and at least two.
         type: int
       kubernetes_content_metrics_replicas:
-        description: Number of metrics servers, which tell kubectl top and autoscalers what pods use; 0 is none.
+        description: Number of metrics-server replicas, which report pod resource usage to `kubectl top` and autoscalers. 0 disables metrics-server.
         type: int
         default: 2
       kubernetes_content_metrics_tokens:
-        description: Tokens with which API servers and kubelets are asked for figures. By default the accepted values of the
-          secret kubernetes/metrics, at sites with Prometheus.
+        description: Tokens for scraping metrics from API servers and kubelets, at sites with Prometheus. Defaults to the accepted values of the secret
+          kubernetes/metrics at those sites.
         type: list
         elements: str
         no_log: true
       kubernetes_content_storage_classes:
-        description: 'Storage classes by their names: provisioner (a CSI driver; local volumes otherwise), default, parameters,
-          expandable, reclaim (Retain or Delete) and mount_options.'
+        description: Storage classes by name, each with `provisioner` (a CSI driver; omit it for local volumes), `default`, `parameters`, `expandable`,
+          `reclaim` (Retain or Delete) and `mount_options`.
         type: dict
         default:
           fast-ssd: {}
           standard-ssd:
             default: true
       kubernetes_content_local_volumes:
-        description: 'Directories of nodes that pods may claim: node, path (which has to be there), size and class each.'
+        description: Node directories that pods can claim as local volumes, each with `node`, `path` (which must exist), `size` and `class`.
         type: list
         elements: dict
         default: []
       kubernetes_content_namespaces:
-        description: 'Namespaces by their names, each with: labels, access (groups of people by the ClusterRole that they
-          have there), pod_security (enforce baseline, audit and warn restricted), quota (what a ResourceQuota calls hard),
-          limits (of containers, as a LimitRange has them), deny (true: traffic that nothing allows is denied, but for questions
-          to the name server), allow (specifications of NetworkPolicies by their names), disruption_budgets (of PodDisruptionBudgets)
-          and autoscalers (of HorizontalPodAutoscalers by the name of the Deployment; they keep CPU at 70 % and memory at
-          80 % of what pods request, if metrics says nothing else).'
+        description: Namespaces by name, each with `labels`, `access` (user groups by ClusterRole), `pod_security` (by default, `enforce` is baseline, and
+          `audit` and `warn` are restricted), `quota` (the hard limits of a ResourceQuota), `limits` (container limits in LimitRange format), `deny` (true by
+          default, which denies all traffic that no policy allows, except DNS queries), `allow` (NetworkPolicy specs by name), `disruption_budgets`
+          (PodDisruptionBudget specs) and `autoscalers` (HorizontalPodAutoscaler specs by Deployment name; they target 70% of requested CPU and 80% of
+          requested memory unless `metrics` is set).
         type: dict
         default: {}
       kubernetes_content_access:
-        description: 'Who may do what in all namespaces: groups of people by their ClusterRole, such as `view: [developers]`.'
+        description: 'Cluster-wide permissions, as user groups by ClusterRole, such as `view: [developers]`.'
         type: dict
         default: {}
       kubernetes_content_priority_classes:
-        description: 'Which pods go first when room is short: classes by their names, with value, description and preempts
-          (true) each.'
+        description: Priority classes by name, each with `value`, `description` and `preempts` (true by default). They decide which pods take precedence when
+          resources are scarce.
         type: dict
         default:
           infrastructure:
@@ -152,14 +147,14 @@ argument_specs:
             preempts: false
             description: What can wait
       kubernetes_content_nodes_timeout:
-        description: Seconds until nodes have their certificates.
+        description: Seconds to wait for nodes to get their certificates.
         type: int
         default: 60
       kubernetes_content_timeout:
-        description: Seconds until everything that is declared in the cluster is ready.
+        description: Seconds to wait for all declared objects to become ready.
         type: int
         default: 300
   verify:
-    short_description: Check a Kubernetes cluster and its content
-    description: Reads only. Takes the variables of the entry point main.
+    short_description: Check a Kubernetes cluster and its managed objects
+    description: Read-only. Takes the variables of the main entry point.
     options: {}

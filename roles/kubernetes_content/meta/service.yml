@@ -1,5 +1,5 @@
 ---
-# What the rest of the house knows of the content of a Kubernetes cluster.
+# Service descriptor for the add-ons and namespaces of a Kubernetes cluster.
 tier: app
 kind: stateless
 after: [kubernetes_worker]
@@ -10,4 +10,4 @@ types:
   kubernetes_content_timeout: {type: duration, unit: s}
 units: []
 verbs: [main, verify]
-follows: [kubernetes]    # kube-proxy is of the cluster's version
+follows: [kubernetes]    # kube-proxy must match the cluster version

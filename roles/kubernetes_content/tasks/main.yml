@@ -1,5 +1,5 @@
 ---
-# Of the whole cluster, from one of its control planes.
+# Runs on one control plane node for the entire cluster.
 - name: Reconcile the nodes and approve their certificates
   holdfast.platform.kubernetes_nodes:
     nodes: "{{ __kubernetes_content_site.nodes }}"
@@ -7,10 +7,10 @@
     wait: "{{ kubernetes_content_nodes_timeout }}"
   run_once: true
 
-- name: Bring the content up to date
+- name: Reconcile the managed objects
   run_once: true
   block:
-    - name: Apply the content
+    - name: Apply the managed objects
       holdfast.platform.kubernetes_objects:
         name: "{{ __kubernetes_content_set }}"
         objects: "{{ __kubernetes_content_objects }}"
@@ -18,8 +18,8 @@
         give_up: "{{ site_give_up | default([]) }}"
       register: __kubernetes_content_applied
   always:
-    # They outlive it, so that a restart opens nothing. A shell, to wait for its end first: until then it may write them again.
-    - name: Remove the rules of kube-network-policies, which has left
+    # The rules outlive the pod, so that a restart lets no traffic through. The shell waits for the process to exit, or it could rewrite them.
+    - name: Remove the nftables rules of the pruned kube-network-policies DaemonSet
       ansible.builtin.shell:
         cmd: timeout 60 sh -c 'while grep -qs "^ *98 " /proc/net/netfilter/nfnetlink_queue; do sleep 1; done' && nft destroy table inet kube-network-policies
       delegate_to: "{{ item }}"

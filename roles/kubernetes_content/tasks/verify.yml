@@ -1,5 +1,5 @@
 ---
-# Each is asked whatever the others say, and all that is wrong is told in one sentence at the end.
+# Every check runs, even if another one fails. The last task reports all problems in one message.
 - name: Check the cluster
   holdfast.platform.kubernetes_health:
     nodes: "{{ __kubernetes_content_site.identities }}"
@@ -10,7 +10,7 @@
   failed_when: false
   run_once: true
 
-- name: Check that nodes are as they are declared
+- name: Check that the nodes match the inventory
   holdfast.platform.kubernetes_nodes:
     nodes: "{{ __kubernetes_content_site.nodes }}"
   check_mode: true
@@ -19,7 +19,7 @@
   failed_when: false
   run_once: true
 
-- name: Check that the content is as it is declared, and ready
+- name: Check that the managed objects match the inventory and are ready
   holdfast.platform.kubernetes_objects:
     name: "{{ __kubernetes_content_set }}"
     objects: "{{ __kubernetes_content_objects }}"
@@ -29,15 +29,15 @@
   failed_when: false
   run_once: true
 
-- name: Say what enforces network policies
+- name: Warn that network policies may not be enforced
   ansible.builtin.debug:
     msg: >-
       {{ 'flannel does not enforce network policies: they have no effect without site_network_policies: true' if kubernetes_content_cni == 'flannel'
-      else "nobody says that the site's own network enforces network policies (kubernetes_content_enforces_policies)" }}
+      else "the custom CNI plugin is not declared to enforce network policies (kubernetes_content_enforces_policies)" }}
   when: not (kubernetes_content_network_policies | bool or kubernetes_content_enforces_policies | bool)
   run_once: true
 
-- name: Make sure that nothing is wrong
+- name: Fail if any check found a problem
   ansible.builtin.assert:
     that: __kubernetes_content_wrong | length == 0
     fail_msg: "{{ __kubernetes_content_wrong | join('; ') }}"
@@ -46,6 +46,6 @@
     __kubernetes_content_differing: "{{ __kubernetes_content_nodes_now.nodes | default([]) }}"
     __kubernetes_content_wrong: >-
       {{ [__kubernetes_content_health.msg | default(''), __kubernetes_content_nodes_now.msg | default(''),
-          'not as they are declared: nodes ' ~ __kubernetes_content_differing | join(', ') if __kubernetes_content_differing else '',
+          'drift from the inventory: nodes ' ~ __kubernetes_content_differing | join(', ') if __kubernetes_content_differing else '',
           __kubernetes_content_applied.msg | default('')] | select | unique }}
   run_once: true

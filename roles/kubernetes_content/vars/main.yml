@@ -1,5 +1,5 @@
 ---
-# What is declared, in the API's own words.
+# The inventory's declarations, converted to API objects.
 __kubernetes_content_names: "{{ kubernetes_content_hosts | map(attribute='name') }}"
 __kubernetes_content_declared:
   kubernetes_content_region: "{{ kubernetes_content_region }}"
@@ -15,7 +15,7 @@ __kubernetes_content_site: >-
   {{ __kubernetes_content_declared | holdfast.platform.kubernetes_content(kubernetes_content_hosts,
      lookup('holdfast.platform.of_hosts', *__kubernetes_content_names, variable='pool')) }}
 
-# The set of objects: what the cluster itself runs, then what is declared.
+# The ApplySet: the cluster's add-ons, then the declared objects.
 __kubernetes_content_set: holdfast-base
 __kubernetes_content_manifests: >-
   {{ ['coredns'] + (['kube-proxy'] if kubernetes_content_kube_proxy | bool else []) + (['flannel'] if kubernetes_content_cni == 'flannel' else [])

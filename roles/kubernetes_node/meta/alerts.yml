@@ -7,15 +7,15 @@ groups:
         for: 5m
         labels: {severity: critical, service: kubernetes_node}
         annotations:
-          summary: "The node {{ $labels.host }} has not been ready for 5 minutes: its pods are moved to others"
+          summary: "Node {{ $labels.host }} has not been ready for 5 minutes: its pods are being evicted"
           runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#nodenotready
 
-      # One that fails at once is started every 5 minutes in the end.
+      # A container that fails immediately backs off to one restart every 5 minutes.
       - alert: PodCrashes
         expr: increase(holdfast_kubernetes_restarts_total[30m]) > 3
         labels: {severity: warning, service: kubernetes_node}
         annotations:
-          summary: "{{ $labels.container }} in the pod {{ $labels.pod }} of {{ $labels.namespace }} ends again and again"
+          summary: "Container {{ $labels.container }} of pod {{ $labels.pod }} in namespace {{ $labels.namespace }} is in a crash loop"
           runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#podcrashes
 
   - name: holdfast/kubernetes_node/slow

@@ -1,28 +1,28 @@
 ---
 argument_specs:
   main:
-    short_description: Make a host a node that a Kubernetes cluster can take in
-    description: The variables of defaults/main.yml, with their types.
+    short_description: Prepare a host to join a Kubernetes cluster
+    description: The variables in defaults/main.yml, with their types.
     options:
       kubernetes_node_group:
-        description: Inventory group that holds the nodes.
+        description: Inventory group that contains the nodes.
         type: str
         default: kubernetes_node
       kubernetes_node_members:
-        description: 'Hosts that are nodes: name, address, zone and fqdn each. By default those of kubernetes_node_group.'
+        description: All nodes, each with `name`, `address`, `zone` and `fqdn`. Defaults to the hosts in kubernetes_node_group.
         type: list
         elements: dict
       kubernetes_node_control_planes:
-        description: 'Hosts that run the control plane: name, address, zone and fqdn each. The balancer of each node knows
-          them. By default those of the group kubernetes.'
+        description: Control plane nodes, each with `name`, `address`, `zone` and `fqdn`. They are the backends of each node's load balancer. Defaults to the
+          hosts in the kubernetes group.
         type: list
         elements: dict
       kubernetes_node_api_port:
-        description: Port of the API on control planes.
+        description: Port of the API servers.
         type: int
         default: 6443
       kubernetes_node_balancer_port:
-        description: Port on 127.0.0.1 of every node that leads to an API server that is ready.
+        description: Port on 127.0.0.1 of every node that routes to a ready API server.
         type: int
         default: 7443
       kubernetes_node_kubelet_port:
@@ -30,43 +30,44 @@ argument_specs:
         type: int
         default: 10250
       kubernetes_node_images:
-        description: Images of the lock file that the node gets in advance. By default those that every node needs, and on
-          control planes those of their programs.
+        description: Images from the lock file to preload on the node. Defaults to the images that every node needs, plus the control plane images on control
+          plane nodes.
         type: list
         elements: str
       kubernetes_node_pull:
-        description: Whether containerd fetches images from their registries when the mirror has none, as with a mirror of
-          vendors' releases.
+        description: Whether containerd pulls an image from its registry if the mirror has no archive of it, as with a mirror of vendor releases.
         type: bool
         default: false
       kubernetes_node_mirror_url:
-        description: 'Web server that serves the mirror''s directory. Empty: the controller brings what is missing.'
+        description: URL of a web server that serves the mirror directory, such as http://mirror.example.org/holdfast. If empty, the controller uploads
+          missing files.
         type: str
         default: ''
       kubernetes_node_registries:
-        description: 'Where containerd finds registries: the text of hosts.toml by registry.'
+        description: Registry configuration for containerd, as the contents of /etc/containerd/certs.d/<registry>/hosts.toml by registry.
         type: dict
         default: {}
       kubernetes_node_memory:
-        description: MiB of memory that a host needs; nothing is installed on one with less.
+        description: Minimum memory in MiB. Nothing is installed on a host with less. The default is kubeadm's minimum for a control plane node.
         type: int
         default: 1700
       kubernetes_node_modules:
-        description: Kernel modules that a node needs, each with a path that exists when it is loaded.
+        description: Kernel modules to load at boot, each with a path that exists once the module is loaded. Set it to an empty mapping on hosts that cannot
+          load modules.
         type: dict
         default:
           br_netfilter: /proc/sys/net/bridge
           nf_conntrack: /proc/sys/net/netfilter/nf_conntrack_max
           overlay: /sys/module/overlay
       kubernetes_node_sysctl_network:
-        description: Settings of the host's network stack.
+        description: Network sysctl settings (net.*).
         type: dict
         default:
           net.ipv4.ip_forward: 1
           net.bridge.bridge-nf-call-iptables: 1
           net.bridge.bridge-nf-call-ip6tables: 1
       kubernetes_node_sysctl_machine:
-        description: Kernel settings of the whole machine. The kubelet refuses to start with others.
+        description: Machine-wide sysctl settings. The kubelet refuses to start with other values. Set it to an empty mapping on hosts that share a kernel.
         type: dict
         default:
           vm.overcommit_memory: 1
@@ -77,30 +78,31 @@ argument_specs:
           kernel.keys.root_maxbytes: 25000000
           fs.inotify.max_user_watches: 524288
       kubernetes_node_restrict_oom_score_adj:
-        description: For hosts without CAP_SYS_RESOURCE, such as containers. Then no container is less likely to be killed
-          for memory than containerd itself.
+        description: Whether to prevent containers from getting a lower OOM score adjustment than containerd. Enable it on hosts without CAP_SYS_RESOURCE,
+          such as containers.
         type: bool
         default: false
       kubernetes_node_pod_mtu:
-        description: Bytes in a packet of a pod, 50 less than in one of the host; 0 when the site's own network plugin decides.
+        description: 'Pod MTU in bytes, which is the host MTU minus 50 bytes of VXLAN overhead. containerd uses it for the pod bridge once the node has a pod
+          CIDR. Use 0 if a custom plugin provides the CNI configuration, as with `site_cni: none`.'
         type: int
         default: 1450
       kubernetes_node_network_policies:
-        description: 'Whether kube-network-policies runs in the cluster, as `site_network_policies: true` says.'
+        description: 'Whether kube-network-policies runs in the cluster; `site_network_policies: true` enables it.'
         type: bool
         default: false
       kubernetes_node_runtime:
-        description: 'What starts containers: `runc`, or `crun`, with which pods can have a user namespace of their own (hostUsers:
-          false). A change is for new pods.'
+        description: 'Container runtime: `runc`, or `crun`, which supports pods with user namespaces (hostUsers: false). A change affects only new pods.'
         type: str
         choices: [runc, crun]
         default: runc
       kubernetes_node_drain_timeout:
-        description: Seconds that an upgrade waits for a node to become empty, and to be ready again.
+        description: Seconds that an upgrade waits for a node to drain, and to become ready again.
         type: int
         default: 300
       kubernetes_node_kubelet:
-        description: Settings of the kubelet. They win over those that kubeadm writes for the whole cluster.
+        description: Kubelet configuration (https://kubernetes.io/docs/reference/config-api/kubelet-config.v1beta1/). It overrides kubeadm's cluster-wide
+          configuration. Settings that the role depends on are applied last.
         type: dict
         default:
           kubeReserved:
@@ -145,32 +147,30 @@ argument_specs:
             - TLS_ECDHE_RSA_WITH_AES_256_GCM_SHA384
             - TLS_ECDHE_RSA_WITH_CHACHA20_POLY1305_SHA256
       kubernetes_node_kubelet_extra:
-        description: Settings of the kubelet that differ at this site or on this host. They win over kubernetes_node_kubelet,
-          key by key.
+        description: Kubelet settings for this site or host. They override kubernetes_node_kubelet; mappings are merged key by key.
         type: dict
         default: {}
   verify:
-    short_description: Check a node of Kubernetes
-    description: Reads only. Takes the variables of the entry point main.
+    short_description: Check a Kubernetes node
+    description: Read-only. Takes the variables of the main entry point.
     options: {}
   maintenance:
-    short_description: Drain a node before a rolling reboot or restart, and uncordon it afterwards
-    description: Takes the variables of the entry point main.
+    short_description: Drain a node before a rolling reboot or restart, and uncordon it afterward
+    description: Takes the variables of the main entry point.
     options:
       maintenance_state:
-        description: Whether the node's turn begins or ends.
+        description: Whether maintenance of the node begins or ends.
         type: str
         choices: [begin, end]
         required: true
       maintenance_serving:
-        description: The hosts that served when the operation began, by service.
+        description: Hosts that were serving when the operation started, by service.
         type: dict
         required: true
   upgrade:
-    short_description: Bring a node to the version of the lock file
-    description: Takes the variables of the entry point main. The verb upgrade of kubernetes calls it when it is a node's
-      turn.
+    short_description: Upgrade a node to the version in the lock file
+    description: Takes the variables of the main entry point. The upgrade operation of the kubernetes role calls it for each node in turn.
     options:
       upgraded_guard:
-        description: How a control plane asks whether it may stop.
+        description: Guard settings that a control plane node uses to check whether it can stop safely.
         type: dict

@@ -1,16 +1,16 @@
 ---
 title: Kubernetes nodes
 panels:
-  - title: Nodes that are not ready
-    shows: They run no new pods, and lose those that they have.
+  - title: Nodes not ready
+    shows: These nodes accept no new pods, and their existing pods are evicted.
     unit: count
     query: sum by (host) (holdfast_kubernetes_node_ready{zone=~"$zone"} == bool 0)
     site: true
-  - title: Restarts
-    shows: Containers that began anew within half an hour.
+  - title: Container restarts
+    shows: Container restarts in the last 30 minutes.
     unit: count
     query: sum by (namespace, pod) (increase(holdfast_kubernetes_restarts_total{zone=~"$zone"}[30m]))
-  - title: Pods
-    shows: A node takes 110 of them, unless you have set another number.
+  - title: Running pods
+    shows: The limit is 110 pods per node, unless you have changed it.
     unit: count
     query: max by (host) (kubelet_running_pods{zone=~"$zone"})

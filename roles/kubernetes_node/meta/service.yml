@@ -1,5 +1,5 @@
 ---
-# What the rest of the house knows of a node of Kubernetes.
+# Service descriptor for Kubernetes nodes.
 title: Kubernetes nodes
 tier: app
 kind: stateless
@@ -7,7 +7,7 @@ after: [base]
 ports:
   kubelet: {number: 10250}
   vxlan: {number: 8472, protocol: udp}
-  balancer: {number: 7443}            # on the node itself only
+  balancer: {number: 7443}            # loopback only
 flows:
   - {from: [kubernetes_node, pods], to: kubelet}
   - {from: kubernetes_node, to: vxlan}
@@ -20,4 +20,4 @@ types:
   kubernetes_node_drain_timeout: {type: duration, unit: s}
 units: [kubelet.service, containerd.service, kubernetes-balancer.service]
 verbs: [main, verify, upgrade, maintenance]
-hosts: {upgrade: ""}     # one of the steps of the cluster's
+hosts: {upgrade: ""}     # runs as a step of the cluster upgrade

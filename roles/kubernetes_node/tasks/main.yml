@@ -4,7 +4,7 @@
     names: "{{ __kubernetes_node_packages + (__kubernetes_node_control_packages if __kubernetes_node_leads else []) }}"
     requires: "{{ __kubernetes_node_requires }}"
 
-- name: Install the programs
+- name: Install the binaries
   holdfast.platform.artifact:
     names: "{{ __kubernetes_node_artifacts }}"
     images: "{{ kubernetes_node_images }}"
@@ -14,10 +14,10 @@
     lock: "{{ mirror_lock | default(omit) }}"
   register: __kubernetes_node_programs
 
-- name: Say which programs stay as they are
+- name: Report binaries that are held at their installed version
   ansible.builtin.debug:
     msg: >-
-      this node has joined its cluster with Kubernetes {{ __kubernetes_node_programs.held.kubernetes }} and keeps it; the lock file says
+      this node joined its cluster with Kubernetes {{ __kubernetes_node_programs.held.kubernetes }} and stays at that version; the lock file specifies
       {{ lookup('holdfast.platform.artifact', 'kubernetes') }}
   when: __kubernetes_node_programs.held | length > 0
 
@@ -25,21 +25,21 @@
   holdfast.platform.bundle:
     name: kubernetes_node
     files: "{{ __kubernetes_node_files | combine(__kubernetes_node_registry_files) }}"
-    directories: {/etc/kubernetes/manifests: {mode: "0700"}}      # without it the kubelet of a worker complains each second
+    directories: {/etc/kubernetes/manifests: {mode: "0700"}}      # without it, a worker's kubelet logs an error every second
     validate:
       - [/usr/sbin/haproxy, -c, -q, -f, /etc/haproxy/kubernetes.cfg]
       - [/usr/local/bin/containerd, --config, /etc/containerd/config.toml, config, dump]
       - [/bin/sh, -c, "{{ __kubernetes_node_kubelet_check }}"]
   register: __kubernetes_node_bundle
 
-# Until the node has joined its cluster the kubelet finds no configuration, and systemd starts it again and again; kubeadm counts on that.
-- name: Run the units
+# Until the node joins a cluster, the kubelet has no configuration and systemd keeps restarting it. kubeadm expects this crash loop.
+- name: Start or restart the units
   holdfast.platform.member:
     service: kubernetes_node
     units: "{{ __kubernetes_node_units }}"
     effects: "{{ __kubernetes_node_bundle.effects | combine(__kubernetes_node_programs_effects) }}"
     bundles: [kubernetes_node]
 
-- name: Bring the images
+- name: Preload the missing images
   ansible.builtin.import_tasks: main/images.yml
   when: __kubernetes_node_programs.missing_images | length > 0

@@ -1,5 +1,5 @@
 ---
-# Around a rolling reboot or restart. A node that was cordoned for another reason stays cordoned.
+# Runs before and after a rolling reboot or restart. A node that was cordoned for another reason stays cordoned.
 - name: Drain or uncordon the node
   holdfast.platform.kubernetes_drain:
     state: "{{ 'drained' if maintenance_state == 'begin' else 'released' }}"

@@ -1,28 +1,28 @@
 ---
-# Each is asked, whatever was wrong before.
-- name: Check all of it
+# Every check runs, even if an earlier one fails.
+- name: Run all checks
   block:
     - name: Check the node
       holdfast.platform.host_health:
         units: "{{ __kubernetes_node_units }}"
         settings: "{{ kubernetes_node_sysctl_network | combine(kubernetes_node_sysctl_machine) }}"
         checks:
-          - {argv: [/usr/local/bin/ctr, version], expect: "^Server:", says: containerd does not answer}
-          - {argv: [swapon, --show, --noheadings], expect: '\A\Z', says: swap is on}
-          # Its pod counts as ready also where the kernel has refused its rules.
+          - {argv: [/usr/local/bin/ctr, version], expect: "^Server:", says: containerd does not respond}
+          - {argv: [swapon, --show, --noheadings], expect: '\A\Z', says: swap is enabled}
+          # The kube-network-policies pod is ready even if the kernel rejected its rules.
           - argv: [nft, list, tables]
             expect: "{{ '^table inet kube-network-policies$' if kubernetes_node_network_policies | bool else '' }}"
-            says: network policies are not enforced here; the log of this node's pod of kube-network-policies says why
+            says: network policies are not enforced here; see the log of this node's kube-network-policies pod for the cause
           - argv: [sh, -c, "! nft list table inet kube-network-policies > /dev/null 2>&1 || grep -q . /proc/net/netfilter/nfnetlink_queue; echo $?"]
             expect: ^0$
             says: >-
-              pods with a network policy get no new connections, for kube-network-policies does not run; if it has left for good:
+              pods with a network policy get no new connections because kube-network-policies does not run; if it was removed permanently, run:
               nft delete table inet kube-network-policies
         urls:
           - {url: "http://127.0.0.1:10248/healthz", says: the kubelet is not healthy}
           - url: "https://127.0.0.1:{{ kubernetes_node_balancer_port }}/readyz"
             ca: /etc/kubernetes/pki/ca.crt
-            says: the balancer reaches no control plane that is ready
+            says: the load balancer cannot reach a ready API server
   always:
     - name: Check the images
       holdfast.platform.images:
@@ -34,8 +34,8 @@
       changed_when: false
       register: __kubernetes_node_checked
 
-    - name: Make sure that they are all there
+    - name: Require all images to be present
       ansible.builtin.assert:
         that: __kubernetes_node_checked.missing | length == 0
-        fail_msg: "containerd lacks {{ __kubernetes_node_checked.missing | join(', ') }}, or has something else of these names; run the site"
+        fail_msg: "images are missing from containerd or have different content: {{ __kubernetes_node_checked.missing | join(', ') }}; deploy the site"
         quiet: true

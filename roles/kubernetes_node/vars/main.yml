@@ -1,5 +1,5 @@
 ---
-# What this role calls things on the distributions that it knows.
+# Package names on the supported distributions.
 __kubernetes_node_packages:
   - conntrack
   - ethtool
@@ -9,11 +9,11 @@ __kubernetes_node_packages:
   - kmod
   - nftables
   - "{{ kubernetes_node_runtime }}"
-# What a control plane copies its cluster with: one call less than a second list of packages in its own role.
+# Backup tools for control plane nodes. Installing them here saves a second package task in the kubernetes role.
 __kubernetes_node_control_packages: [openssh-client, restic]
 __kubernetes_node_units: >-
   {{ ['containerd.service', 'kubernetes-balancer.service', 'kubelet.service'] + ([__kubernetes_node_figures] if __kubernetes_node_watched else []) }}
-# It runs where somebody asks.
+# The metrics timer runs only if node_exporter is scraped.
 __kubernetes_node_watched: "{{ lookup('holdfast.platform.sources', 'node_exporter', 'metrics') | length > 0 }}"
 __kubernetes_node_figures: holdfast-kubernetes-figures.timer
 
@@ -21,7 +21,7 @@ __kubernetes_node_figures: holdfast-kubernetes-figures.timer
 __kubernetes_node_self: "{{ kubernetes_node_members | selectattr('name', 'equalto', inventory_hostname) | first }}"
 __kubernetes_node_leads: "{{ kubernetes_node_control_planes | selectattr('name', 'equalto', inventory_hostname) | length > 0 }}"
 
-# Version 5.13 and newer have what the kubelet and kube-proxy with nftables are tested with (kubernetes.io, Virtual IPs and Service Proxies).
+# The kubelet and kube-proxy in nftables mode are tested with kernel 5.13 and newer (kubernetes.io, Virtual IPs and Service Proxies).
 __kubernetes_node_requires:
   kernel: "5.13"
   memory: "{{ kubernetes_node_memory }}"
@@ -31,15 +31,15 @@ __kubernetes_node_requires:
   unit: kubernetes-balancer.service
   ports: "{{ [kubernetes_node_balancer_port, kubernetes_node_kubelet_port] + ([kubernetes_node_api_port] if __kubernetes_node_leads else []) }}"
 
-# The programs. A node that has joined keeps the Kubernetes that it runs: what version comes next, and when, is for an upgrade to say.
+# Binaries. A joined node keeps its Kubernetes version; only an upgrade changes it.
 __kubernetes_node_artifacts: "{{ ['containerd', 'cni-plugins', 'kubernetes'] + (['etcd'] if __kubernetes_node_leads else []) }}"
 __kubernetes_node_joined: /etc/kubernetes/kubelet.conf
 
-# Where an upgrade goes, and the control plane that is asked for this node.
+# Target version of an upgrade, and the control plane node that drains and uncordons this node.
 __kubernetes_node_target: "v{{ lookup('holdfast.platform.artifact', 'kubernetes') }}"
 __kubernetes_node_asked: "{{ kubernetes_node_control_planes | map(attribute='name') | intersect(ansible_play_hosts) | first }}"
 
-# The files whose settings differ.
+# Files with non-default bundle settings.
 __kubernetes_node_files:
   /etc/containerd/config.toml: {unit: containerd.service, effect: restart}
   /etc/containerd/pods.conflist: {unit: containerd.service, effect: restart, when: "{{ kubernetes_node_pod_mtu | int > 0 }}"}
@@ -48,10 +48,10 @@ __kubernetes_node_files:
   /etc/modules-load.d/70-kubernetes.conf: {unit: systemd-modules-load.service, effect: restart, when: "{{ kubernetes_node_modules | length > 0 }}"}
   /etc/sysctl.d/70-kubernetes.conf: {unit: systemd-sysctl.service, effect: restart}
   /etc/systemd/system/containerd.service: {unit: containerd.service, effect: restart}
-  /etc/systemd/system/containerd.service.d/*: {unit: null, effect: none}            # of use at a restart that has another reason
+  /etc/systemd/system/containerd.service.d/*: {unit: null, effect: none}            # takes effect at the next restart
   /etc/systemd/system/haproxy.service.d/*: {unit: null, effect: none}
   /etc/systemd/system/kubelet.service: {mode: "0600", unit: kubelet.service, effect: restart}
-  /etc/systemd/system/kubernetes-balancer.service: {unit: null, effect: none}      # counts from the next start on
+  /etc/systemd/system/kubernetes-balancer.service: {unit: null, effect: none}      # takes effect at the next start
   /etc/systemd/system/holdfast-kubernetes-figures.*: {unit: "{{ __kubernetes_node_figures }}", effect: restart, when: "{{ __kubernetes_node_watched }}"}
   /usr/local/lib/holdfast/kubernetes_node/figures:
     mode: "0755"
@@ -66,7 +66,7 @@ __kubernetes_node_registry_files: >-
           | zip(kubernetes_node_registries | dict2items(value_name='content') | map('dict2items')
                 | map('rejectattr', 'key', 'equalto', 'key') | map('list') | map('items2dict'))) }}
 
-# What the kubelet's configuration is in the end.
+# The effective kubelet configuration.
 __kubernetes_node_kubelet: >-
   {{ {'apiVersion': 'kubelet.config.k8s.io/v1beta1', 'kind': 'KubeletConfiguration'}
      | combine(kubernetes_node_kubelet | combine(kubernetes_node_kubelet_extra, recursive=true)
@@ -78,13 +78,13 @@ __kubernetes_node_kubelet_own:
   rotateCertificates: true
   serverTLSBootstrap: true
 
-# All kubelets start anew with a changed configuration, so none may refuse it. They have no option that judges it and nothing else: with
-# one half of a pair of flags a kubelet ends when it has judged its configuration, and before it does anything.
+# A configuration change restarts all kubelets, so the configuration must be valid. The kubelet has no validate-only option. With only one
+# flag of a required pair, it exits after validating its configuration and before doing anything else.
 __kubernetes_node_kubelet_check: |-
   ! timeout 60 /usr/local/bin/kubelet --config /etc/kubernetes/kubelet.conf.d/10-holdfast.conf --exit-on-lock-contention 2>&1 |
   grep -E 'failed to (load|validate) kubelet config'
 
-# Whom changed programs concern, beside the changed files.
+# Units to restart because their binaries changed, in addition to those whose files changed.
 __kubernetes_node_programs_effects: >-
   {{ ({'containerd.service': 'restart'} if __kubernetes_node_programs.programs | intersect(['containerd', 'containerd-shim-runc-v2']) else {})
      | combine({'kubelet.service': 'restart'} if 'kubelet' in __kubernetes_node_programs.programs else {}) }}

@@ -1,12 +1,11 @@
 ---
 argument_specs:
   main:
-    short_description: Let nodes join a kubeadm cluster
-    description: The variables of defaults/main.yml, with their types.
+    short_description: Join worker nodes to a kubeadm cluster
+    description: The variables in defaults/main.yml, with their types.
     options:
       kubernetes_worker_control_planes:
-        description: 'Control planes of the cluster: name, address, zone and fqdn each. By default the hosts of the group
-          kubernetes.'
+        description: Control plane nodes, each with `name`, `address`, `zone` and `fqdn`. Defaults to the hosts in the kubernetes group.
         type: list
         elements: dict
       kubernetes_worker_api_port:
@@ -14,22 +13,21 @@ argument_specs:
         type: int
         default: 6443
       kubernetes_worker_endpoint:
-        description: 'Where the node reaches the API: the balancer on the node itself.'
+        description: API endpoint for the node, which is the node-local load balancer.
         type: str
         default: 127.0.0.1:<lookup('holdfast.platform.port', 'kubernetes_node', 'balancer')>
       kubernetes_worker_ca:
-        description: The cluster's CA, PEM. The first one signs, all in the list are trusted. A private key in it is left
-          out. By default the site's secret kubernetes/ca.
+        description: Cluster CAs in PEM format. The first CA signs; all are trusted. Private keys are stripped. Defaults to the site secret kubernetes/ca.
         type: list
         elements: str
         no_log: true
       kubernetes_worker_ignored_checks:
-        description: Checks of kubeadm whose failure is accepted, such as SystemVerification on hosts with cgroup v1.
+        description: kubeadm preflight checks whose errors are ignored, such as SystemVerification on hosts with cgroup v1.
         type: list
         elements: str
         default: []
       kubernetes_worker_rotation_phase:
-        description: Phase that the verb `rotate` carries out; playbooks/rotate.yml sets it.
+        description: Phase that the `rotate` operation performs; playbooks/rotate.yml sets it.
         type: str
         choices:
           - added
@@ -39,10 +37,10 @@ argument_specs:
           - retired
         default: added
   verify:
-    short_description: Check a node that is no control plane
-    description: Reads only. Takes the variables of the entry point main.
+    short_description: Check a worker node
+    description: Read-only. Takes the variables of the main entry point.
     options: {}
   rotate:
-    short_description: The part of a Kubernetes node in the rotation of its cluster's authority
-    description: Takes the variables of the entry point main. Can be run any number of times.
+    short_description: Perform a phase of a cluster CA rotation on a worker node
+    description: Takes the variables of the main entry point. Safe to rerun.
     options: {}

@@ -1,5 +1,5 @@
 ---
-# What the rest of the house knows of nodes that are no control planes. What runs on them is kubernetes_node's.
+# Service descriptor for Kubernetes worker nodes. Their units belong to kubernetes_node.
 title: Kubernetes workers
 tier: app
 kind: stateless

@@ -13,15 +13,15 @@
       servers: "{{ kubernetes_worker_control_planes | holdfast.platform.endpoints(kubernetes_worker_api_port) }}"
       ca: /etc/holdfast/kubernetes/ca.crt
   block:
-    - name: Ask the live cluster about this node
+    - name: Query the cluster for this node's membership
       holdfast.platform.kubernetes_member:
       register: __kubernetes_worker_member
 
-    - name: Join it
+    - name: Join the node if it is not a member
       ansible.builtin.include_tasks: main/join.yml
       when: __kubernetes_worker_member.standing != 'member'
       vars:
         __kubernetes_worker_standings: >-
           {{ ansible_play_hosts | zip(ansible_play_hosts | map('extract', hostvars, ['__kubernetes_worker_member', 'standing'])) }}
-        # Members of the cluster never come here.
+        # Existing members never run the included tasks.
         __kubernetes_worker_asker: "{{ __kubernetes_worker_standings | rejectattr(1, 'equalto', 'member') | map('first') | first }}"

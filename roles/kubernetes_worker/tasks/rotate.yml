@@ -1,6 +1,6 @@
 ---
-# Whom the node trusts, and who signed its kubelet's certificates, follows from the versions of the secret.
-- name: Follow the cluster's authority
+# The secret's versions determine which CAs the node trusts and which CA signs its kubelet certificates.
+- name: Apply the current phase of the cluster CA rotation
   ansible.builtin.import_tasks: main.yml
   when:
     - kubernetes_worker_rotation_phase in ['added', 'switched', 'retired']

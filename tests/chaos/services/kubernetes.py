@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A kubeadm cluster with stacked etcd: its client, etcd's leader, what in sync means, and its own faults."""
+"""Chaos adapter for a kubeadm cluster with stacked etcd: its client, leader, sync check and specific faults."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ from tests.waiting import eventually
 NAMESPACE = "holdfast-chaos"
 KUBECTL = "timeout 10 kubectl --kubeconfig /etc/kubernetes/admin.conf --request-timeout=8s"
 PKI = "/etc/kubernetes/pki/etcd"
-#: What a lost zone may cost (requirements, row K2): an election of etcd, and a balancer that finds out.
+#: Allowed cost of a zone failure (requirements, row K2): an etcd election plus the load balancer's detection time.
 ZONE = Limits(gap=5.0)
 APPLICATION = Path(__file__).with_name("kubernetes_application.yml")
 GROUND = f"""
@@ -49,7 +49,7 @@ subjects: [{{kind: ServiceAccount, name: writer, namespace: {NAMESPACE}}}]
 
 
 class Kubernetes(Service):
-    """A control plane in each zone, with a member of etcd on it."""
+    """One control plane node per zone, each with an etcd member."""
 
     name = "kubernetes"
     client = Path(__file__).with_name("kubernetes_client.py")
@@ -64,12 +64,12 @@ class Kubernetes(Service):
         return self.lab.group("kubernetes_worker")
 
     def kubectl(self, command: str, stdin: str = "") -> str:
-        """What the first control plane that answers says."""
+        """Run kubectl on the first control plane node that responds, and return its output."""
         for host in self.members:
-            answer = self.lab.run(host, f"{KUBECTL} {command} && echo .", stdin, check=False)
-            if answer.endswith(".\n"):
-                return answer[:-2]
-        raise LabError(f"no control plane answers: kubectl {command}")
+            output = self.lab.run(host, f"{KUBECTL} {command} && echo .", stdin, check=False)
+            if output.endswith(".\n"):
+                return output[:-2]
+        raise LabError(f"no control plane node responds: kubectl {command}")
 
     def prepare(self, host: str, run: str) -> Mapping[str, Any]:  # noqa: ARG002 - every node has a balancer
         self.kubectl("apply -f - >/dev/null", GROUND)
@@ -89,32 +89,32 @@ class Kubernetes(Service):
         self.kubectl("apply -f - >/dev/null", GROUND + APPLICATION.read_text(encoding="utf-8").replace("IMAGE", image))
         zones = {self.lab.containers[host].labels["holdfast.zone"] for host in self.members}
 
-        def spread() -> bool:
+        def is_spread() -> bool:
             slices = self.kubectl(f"-n {NAMESPACE} get endpointslices -l kubernetes.io/service-name=web -o json")
             rollout = self.kubectl(f"-n {NAMESPACE} rollout status deployment web --watch=false")
             return "successfully rolled out" in rollout and served(json.loads(slices)["items"]) == zones
 
-        eventually(spread, 240, "each zone has a pod of the application, and its requests")
+        eventually(is_spread, 240, "each zone has an application pod that serves its requests")
         address = self.kubectl(f"-n {NAMESPACE} get service web -o jsonpath='{{.spec.clusterIP}}'")
         return f"http://{address}/health"
 
     def servers(self) -> set[str]:
-        """The versions of the API servers, as their manifests say; one that is being replaced is away for a moment."""
+        """Return the API server versions from the manifests, skipping any manifest that is being replaced."""
         image = "grep -o 'kube-apiserver:v.*' /etc/kubernetes/manifests/kube-apiserver.yaml"
-        found = [self.lab.run(host, image, check=False) for host in self.members]
-        return {line.strip().partition(":")[2] for line in found if line}
+        images = [self.lab.run(host, image, check=False) for host in self.members]
+        return {line.strip().partition(":")[2] for line in images if line}
 
     def etcd(self) -> dict[str, Mapping[str, Any]]:
-        """The status of each member of etcd that answers, by host; empty when nobody can be asked."""
+        """Return the status of each responding etcd member by host, or nothing if no host can be queried."""
         urls = ",".join(f"https://{self.lab.address(host)}:2379" for host in self.members)
         tls = f"--cacert={PKI}/ca.crt --cert={PKI}/healthcheck-client.crt --key={PKI}/healthcheck-client.key"
         command = f"etcdctl --dial-timeout=2s --command-timeout=3s {tls} --endpoints={urls} endpoint status -w json"
         names = {self.lab.address(host): host for host in self.members}
         for host in self.members:
-            shown = self.lab.run(host, f"{command} 2>/dev/null", check=False)
-            if shown.startswith("["):
-                found = json.loads(shown)
-                return {names[one["Endpoint"].split("/")[2].split(":")[0]]: one["Status"] for one in found}
+            output = self.lab.run(host, f"{command} 2>/dev/null", check=False)
+            if output.startswith("["):
+                statuses = json.loads(output)
+                return {names[entry["Endpoint"].split("/")[2].split(":")[0]]: entry["Status"] for entry in statuses}
         return {}
 
     def leader(self) -> str:
@@ -124,25 +124,27 @@ class Kubernetes(Service):
         raise LabError("etcd has no leader")
 
     def trouble(self) -> str:
-        answering = self.etcd()
-        if missing := sorted(set(self.members) - set(answering)):
-            return f"etcd does not answer on {', '.join(missing)}"
+        responding = self.etcd()
+        if missing := sorted(set(self.members) - set(responding)):
+            return f"etcd does not respond on {', '.join(missing)}"
         for host in self.members:
-            own = f"--server=https://{self.lab.address(host)}:6443"
-            if self.lab.run(host, f"{KUBECTL} {own} get --raw /readyz 2>/dev/null", check=False) != "ok":
+            server_flag = f"--server=https://{self.lab.address(host)}:6443"
+            if self.lab.run(host, f"{KUBECTL} {server_flag} get --raw /readyz 2>/dev/null", check=False) != "ok":
                 return f"the API server of {host} is not ready"
         nodes = json.loads(self.kubectl("get nodes -o json"))["items"]
-        if late := not_ready(nodes):
-            return f"not ready: {', '.join(late)}"
+        if unready := not_ready(nodes):
+            return f"not ready: {', '.join(unready)}"
         return ""
 
     def present(self, run: str) -> Mapping[str, Sequence[int]]:
-        found = {}
+        numbers = {}
         for host in self.members:
-            own = f"--server=https://{self.lab.address(host)}:6443"
-            command = f"{own} -n {NAMESPACE} get configmaps -l run={run} -o jsonpath='{{.items[*].data.number}}'"
-            found[host] = [int(number) for number in self.lab.run(host, f"{KUBECTL} {command}").split()]
-        return found
+            server_flag = f"--server=https://{self.lab.address(host)}:6443"
+            command = (
+                f"{server_flag} -n {NAMESPACE} get configmaps -l run={run} -o jsonpath='{{.items[*].data.number}}'"
+            )
+            numbers[host] = [int(number) for number in self.lab.run(host, f"{KUBECTL} {command}").split()]
+        return numbers
 
 
 def not_ready(nodes: Sequence[Mapping[str, Any]]) -> list[str]:
@@ -151,32 +153,32 @@ def not_ready(nodes: Sequence[Mapping[str, Any]]) -> list[str]:
 
 
 def served(slices: Sequence[Mapping[str, Any]]) -> set[str]:
-    """The zones from which requests go to a ready pod of their own, by the EndpointSlices of a Service."""
-    endpoints = [endpoint for one in slices for endpoint in one.get("endpoints") or ()]
+    """Return the zones whose requests go to a ready local pod, according to a Service's EndpointSlices."""
+    endpoints = [endpoint for endpoint_slice in slices for endpoint in endpoint_slice.get("endpoints") or ()]
     ready = [endpoint for endpoint in endpoints if endpoint["conditions"].get("ready")]
     return {zone["name"] for endpoint in ready for zone in endpoint.get("hints", {}).get("forZones", ())}
 
 
 class KillEtcd(faults.Kill):
-    what = "kill -9 of etcd's leader"
+    what = "kill -9 of the etcd leader"
     limits = ZONE
     command = "pkill -KILL -x etcd"
 
 
 class KillApiServer(faults.Kill):
-    what = "kill -9 of the API server beside etcd's leader"
+    what = "kill -9 of the API server on the etcd leader's host"
     limits = ZONE
     command = "pkill -KILL -x kube-apiserver"
 
 
 class _ControllerKilled(faults.ControllerKilled):
-    """What a run does is no reason for a longer gap than a lost zone."""
+    """A run must not cause a longer write gap than a zone failure."""
 
     service: Kubernetes
     limits = Limits(gap=ZONE.gap, in_sync=None)
 
     def ripe(self) -> bool:
-        time.sleep(0.5)  # the machine has better things to do than to tell
+        time.sleep(0.5)  # limits the load that polling puts on the machine
         return self.halfway()
 
     def halfway(self) -> bool:
@@ -184,9 +186,9 @@ class _ControllerKilled(faults.ControllerKilled):
 
 
 class ControllerKilledJoin(_ControllerKilled):
-    """Another control plane than the one with etcd's leader, in another zone than the clients."""
+    """Targets a control plane node that is not the etcd leader and not in the clients' zone."""
 
-    what = "a control plane is replaced by an empty host, and the controller dies while that joins"
+    what = "a control plane node is replaced by an empty host, and the controller is killed during the join"
     playbook = "playbooks/site.yml"
 
     def aim(self) -> None:
@@ -203,15 +205,15 @@ class ControllerKilledJoin(_ControllerKilled):
 
 
 class ControllerKilledUpgrade(_ControllerKilled):
-    what = "the controller dies when some API servers are upgraded and others are not"
+    what = "the controller is killed when only some API servers are upgraded"
     playbook = "playbooks/upgrade.yml"
 
     def aim(self) -> None:
         super().aim()
         self.options = ["--tags", "kubernetes"]
-        newest = "v" + self.lab.evaluated("lookup('holdfast.platform.artifact', 'kubernetes')")
-        if self.service.servers() == {newest}:
-            raise Skipped(f"the cluster has {newest} already, the lock file's version")
+        target = "v" + self.lab.evaluated("lookup('holdfast.platform.artifact', 'kubernetes')")
+        if self.service.servers() == {target}:
+            raise Skipped(f"the cluster already runs {target}, the version in the lock file")
 
     def halfway(self) -> bool:
         return len(self.service.servers()) > 1

@@ -1,6 +1,6 @@
 ---
-# What users are advised to do with an application that has to survive a zone: a pod in each of them, and requests that stay in their own. CoreDNS
-# answers HTTP as well, and every node has its image.
+# Recommended setup for an application that must survive a zone failure: one pod per zone, and requests that stay in their zone.
+# CoreDNS serves as the application because it also serves HTTP and every node has its image.
 apiVersion: v1
 kind: ConfigMap
 metadata: {name: web, namespace: holdfast-chaos}
@@ -19,7 +19,7 @@ metadata: {name: web, namespace: holdfast-chaos}
 spec:
   selector: {app: web}
   ports: [{port: 80, targetPort: 8080}]
-  # Without it, a share of all requests goes to a dead zone until its nodes count as lost.
+  # Without this, a share of all requests goes to a failed zone until its nodes are marked unreachable.
   trafficDistribution: PreferSameZone
 ---
 apiVersion: policy/v1
@@ -38,7 +38,7 @@ spec:
   template:
     metadata: {labels: {app: web}}
     spec:
-      # This lab has a zone with nothing but a control plane.
+      # One zone of this lab has only a control plane node.
       tolerations: [{key: node-role.kubernetes.io/control-plane, effect: NoSchedule}]
       topologySpreadConstraints:
         - topologyKey: topology.kubernetes.io/zone

@@ -1,9 +1,9 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What writes to the Kubernetes API: a ConfigMap for each number, through the balancer of its own node.
+"""Write client for the Kubernetes API: creates a ConfigMap for each number through the node-local load balancer.
 
-Runs on a host of the site, beside tests/chaos/writer.py; what it is told comes from services/kubernetes.py.
+Runs on a site host alongside tests/chaos/writer.py. Its settings come from services/kubernetes.py.
 """
 
 from __future__ import annotations
@@ -17,7 +17,7 @@ CREATED = 201
 
 
 class AnsweredError(Exception):
-    """The API answered something else than that it did it."""
+    """The API returned a status other than 201 Created."""
 
     def __init__(self, status: int, text: str) -> None:
         super().__init__(f"{status}: {text[:200]}")
@@ -38,21 +38,21 @@ class Client:
         self.connection.connect()
 
     def write(self, number: int) -> None:
-        """Create the ConfigMap of a number. It is acknowledged when etcd has it."""
+        """Create the ConfigMap for a number. The write is acknowledged once etcd has stored it."""
         run, namespace = self.settings["run"], self.settings["namespace"]
         body = {"metadata": {"name": f"{run}-{number}", "labels": {"run": run}}, "data": {"number": str(number)}}
         headers = {"Authorization": f"Bearer {self.settings['token']}", "Content-Type": "application/json"}
         path = f"/api/v1/namespaces/{namespace}/configmaps"
         self.connection.request("POST", path, json.dumps(body), headers)
-        answer = self.connection.getresponse()
-        text = answer.read().decode(errors="replace")
-        if answer.status != CREATED:
-            raise AnsweredError(answer.status, text)
+        response = self.connection.getresponse()
+        text = response.read().decode(errors="replace")
+        if response.status != CREATED:
+            raise AnsweredError(response.status, text)
 
     def refused(self, error: Exception) -> bool:
-        """Whether nothing was written for certain: the API judged it before it asked etcd (4xx but for a timeout)."""
+        """Return whether the API definitely rejected the write before it reached etcd (4xx, except 408 and 409)."""
         return isinstance(error, AnsweredError) and 400 <= error.status < 500 and error.status not in (408, 409)
 
     def close(self) -> None:
-        """Never fails."""
+        """Close the connection without raising."""
         self.connection.close()

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A real API server with etcd behind it, on this machine's loopback, for what needs no node."""
+"""A real API server and etcd on the loopback interface, for tests that need no node."""
 
 from __future__ import annotations
 
@@ -31,14 +31,14 @@ from ansible_collections.holdfast.platform.plugins.module_utils._artifact import
 from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes import client as kube
 from ansible_collections.holdfast.platform.plugins.plugin_utils._artifacts import lock, mirror
 
-#: What the tests start, by the artifact that has it.
+#: Binaries that the tests start, by artifact.
 PROGRAMS = {"kubernetes": ["kubectl", "kube-apiserver", "kube-controller-manager"], "etcd": ["etcd"]}
 
 
 def _free() -> int:
-    with socket.socket() as found:
-        found.bind(("127.0.0.1", 0))
-        return int(found.getsockname()[1])
+    with socket.socket() as sock:
+        sock.bind(("127.0.0.1", 0))
+        return int(sock.getsockname()[1])
 
 
 def _name(name: str, group: str = "") -> x509.Name:
@@ -47,7 +47,7 @@ def _name(name: str, group: str = "") -> x509.Name:
 
 
 class Authority:
-    """A CA of an hour."""
+    """A CA that is valid for one hour."""
 
     def __init__(self) -> None:
         self.key = ec.generate_private_key(ec.SECP256R1())
@@ -58,10 +58,10 @@ class Authority:
         builder = x509.CertificateBuilder(
             _name("ca"), subject, key, x509.random_serial_number(), now - timedelta(minutes=5), now + timedelta(hours=1)
         ).add_extension(x509.BasicConstraints(ca=authority, path_length=None), critical=True)
-        # What Go's own issuers write, and Python asks for from 3.13 on.
-        mine, issuers = x509.SubjectKeyIdentifier, x509.AuthorityKeyIdentifier
-        builder = builder.add_extension(mine.from_public_key(key), critical=False)
-        builder = builder.add_extension(issuers.from_issuer_public_key(self.key.public_key()), critical=False)
+        # Go's issuers add these extensions, and Python 3.13 and later requires them.
+        subject_id, authority_id = x509.SubjectKeyIdentifier, x509.AuthorityKeyIdentifier
+        builder = builder.add_extension(subject_id.from_public_key(key), critical=False)
+        builder = builder.add_extension(authority_id.from_issuer_public_key(self.key.public_key()), critical=False)
         if authority:
             usage = x509.KeyUsage(False, False, False, False, False, True, True, False, False)
             builder = builder.add_extension(usage, critical=True)
@@ -73,21 +73,21 @@ class Authority:
         return builder.sign(self.key, hashes.SHA256())
 
     def issue(self, name: str, group: str = "") -> tuple[bytes, bytes]:
-        """Certificate and key, in PEM."""
+        """Issue a certificate and return it with its key, in PEM format."""
         key = ec.generate_private_key(ec.SECP256R1())
         return pem(self._sign(_name(name, group), key.public_key())), pem(key)
 
 
-def pem(thing: x509.Certificate | ec.EllipticCurvePrivateKey | rsa.RSAPrivateKey) -> bytes:
-    if isinstance(thing, x509.Certificate):
-        return thing.public_bytes(serialization.Encoding.PEM)
-    return thing.private_bytes(
+def pem(item: x509.Certificate | ec.EllipticCurvePrivateKey | rsa.RSAPrivateKey) -> bytes:
+    if isinstance(item, x509.Certificate):
+        return item.public_bytes(serialization.Encoding.PEM)
+    return item.private_bytes(
         serialization.Encoding.PEM, serialization.PrivateFormat.PKCS8, serialization.NoEncryption()
     )
 
 
 class Cluster:
-    """An API server that can be killed and started again, with further options, and kubectl to ask it."""
+    """An API server that can be killed and restarted with extra options, and a kubectl to query it."""
 
     def __init__(self, programs: Path, directory: Path) -> None:
         self.programs, self.directory = programs, directory
@@ -144,87 +144,94 @@ class Cluster:
 
     def start(self) -> None:
         """Start the API server, and wait until it serves."""
-        place = self.directory
+        directory = self.directory
         self._start(
             "kube-apiserver",
             f"--etcd-servers={self.etcd_url}",
             "--bind-address=127.0.0.1",
             f"--secure-port={self.port}",
-            f"--tls-cert-file={place}/server.crt",
-            f"--tls-private-key-file={place}/server.key",
-            f"--client-ca-file={place}/ca.crt",
+            f"--tls-cert-file={directory}/server.crt",
+            f"--tls-private-key-file={directory}/server.key",
+            f"--client-ca-file={directory}/ca.crt",
             "--authorization-mode=RBAC",
-            "--enable-bootstrap-token-auth",  # as kubeadm has it
+            "--enable-bootstrap-token-auth",  # as with kubeadm
             "--allow-privileged",
             "--service-account-issuer=https://kubernetes.default.svc",
-            f"--service-account-key-file={place}/sa.key",
-            f"--service-account-signing-key-file={place}/sa.key",
+            f"--service-account-key-file={directory}/sa.key",
+            f"--service-account-signing-key-file={directory}/sa.key",
             "--service-cluster-ip-range=10.96.0.0/16",
             "--disable-admission-plugins=ServiceAccount",
             *self.options,
         )
-        end = time.monotonic() + 180
+        deadline = time.monotonic() + 180
         while self.kubectl("get", "--raw", "/readyz", check=False).returncode:
-            assert self._running["kube-apiserver"].poll() is None, (place / "kube-apiserver.log").read_text()[-3000:]
-            assert time.monotonic() < end, (place / "kube-apiserver.log").read_text()[-3000:]
+            assert self._running["kube-apiserver"].poll() is None, (directory / "kube-apiserver.log").read_text()[
+                -3000:
+            ]
+            assert time.monotonic() < deadline, (directory / "kube-apiserver.log").read_text()[-3000:]
             time.sleep(0.5)
 
     def kill(self) -> None:
-        """Kill the API server, as a crash does."""
+        """Kill the API server to simulate a crash."""
         process = self._running.pop("kube-apiserver")
         process.send_signal(signal.SIGKILL)
         process.wait()
 
     def stop(self) -> None:
-        """End all of it."""
+        """Stop all processes."""
         for process in self._running.values():
             process.kill()
         for process in self._running.values():
             with contextlib.suppress(subprocess.TimeoutExpired):
                 process.wait(timeout=30)
 
-    def kubectl(self, *words: str, stdin: str = "", check: bool = True) -> subprocess.CompletedProcess[str]:
-        """What kubectl says."""
-        argv = [self.programs / "kubectl", "--kubeconfig", self.kubeconfig, *words]
-        done = subprocess.run(argv, input=stdin, capture_output=True, text=True, check=False)
-        assert not check or done.returncode == 0, done.stderr
-        return done
+    def kubectl(self, *arguments: str, stdin: str = "", check: bool = True) -> subprocess.CompletedProcess[str]:
+        """Run kubectl and return the result."""
+        argv = [self.programs / "kubectl", "--kubeconfig", self.kubeconfig, *arguments]
+        result = subprocess.run(argv, input=stdin, capture_output=True, text=True, check=False)
+        assert not check or result.returncode == 0, result.stderr
+        return result
 
-    def live(self, *words: str) -> dict[str, object]:
-        """An object, or a list of some."""
-        found: dict[str, object] = json.loads(self.kubectl("get", "-o", "json", *words).stdout)
-        return found
+    def live(self, *arguments: str) -> dict[str, object]:
+        """Return an object or a list of objects from the API."""
+        result: dict[str, object] = json.loads(self.kubectl("get", "-o", "json", *arguments).stdout)
+        return result
 
 
 def built(name: str, needed: Sequence[str]) -> Path:
-    """Where these programs of an artifact are. A mirror that lacks it gets them alone, for a full test: that takes ten
-    minutes, and all would take three times as long."""
-    whole = lock.load().artifacts[name]
-    found = mirror.Mirror(mirror.default(), elf.KERNEL[platform.machine()], "build")
-    if found.missing([whole]):
-        assert whole.build
-        some = {program: whole.build.programs[program] for program in needed}
-        whole = replace(whole, install=needed[:1], images=[], build=replace(whole.build, programs=some, sha256={}))
-    if found.missing([whole]):
+    """Return the directory that contains the required binaries of an artifact.
+
+    If the mirror lacks the artifact, a full test run builds only these binaries. That takes ten minutes; building all
+    of them would take three times as long.
+    """
+    artifact = lock.load().artifacts[name]
+    local_mirror = mirror.Mirror(mirror.default(), elf.KERNEL[platform.machine()], "build")
+    if local_mirror.missing([artifact]):
+        assert artifact.build
+        subset = {program: artifact.build.programs[program] for program in needed}
+        artifact = replace(
+            artifact, install=needed[:1], images=[], build=replace(artifact.build, programs=subset, sha256={})
+        )
+    if local_mirror.missing([artifact]):
         if not os.environ.get("HOLDFAST_TEST_FULL"):
             pytest.skip(f"the mirror of this machine has no {name}: make mirror NAMES={name}, or make test-full")
-        found.fill([whole])
-    return found.place(whole, "build")
+        local_mirror.fill([artifact])
+    return local_mirror.place(artifact, "build")
 
 
 @pytest.fixture(scope="session")
 def cluster(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Cluster]:
-    """Built from the lock file, or taken from the mirror of this machine."""
+    """A cluster with binaries built from the lock file or taken from the local mirror."""
     if not shutil.which("go"):
-        pytest.skip("there is no Go on this machine to build an API server with")
+        pytest.skip("Go is required to build an API server, but is not installed")
     directory = tmp_path_factory.mktemp("cluster")
-    programs = directory / "programs"
-    programs.mkdir()
+    bin_dir = directory / "programs"
+    bin_dir.mkdir()
     for name, needed in PROGRAMS.items():
-        place = built(name, needed)
-        for program in needed:
-            (programs / program).symlink_to(place / program)
-    cluster = Cluster(programs, directory)
+        artifact_dir = built(name, needed)
+        for binary in needed:
+            (bin_dir / binary).symlink_to(artifact_dir / binary)
+    cluster = Cluster(bin_dir, directory)
     try:
         yield cluster
     finally:
@@ -233,6 +240,6 @@ def cluster(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Cluster]:
 
 @pytest.fixture
 def client(cluster: Cluster, monkeypatch: pytest.MonkeyPatch) -> kube.Client:
-    """A client of it. kubectl, which reads the kubeconfig, is in PATH."""
+    """A client for the cluster. Puts kubectl, which reads the kubeconfig, on PATH."""
     monkeypatch.setenv("PATH", f"{cluster.programs}:{os.environ['PATH']}")
     return kube.Client(kube.read_kubeconfig(str(cluster.kubeconfig)))

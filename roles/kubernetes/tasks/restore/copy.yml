@@ -1,19 +1,19 @@
 ---
-# Everything is fetched, checked and made ready beside the running members; then all of them change at once. A run that was cut
-# off is run again from its beginning.
-- name: Make sure that all control planes take part
+# The backup is downloaded, verified and staged while the members keep running; then all members switch at once. An interrupted
+# restore is rerun from the start.
+- name: Require all control plane nodes to be in this run
   ansible.builtin.assert:
     that: __kubernetes_absent | length == 0
     fail_msg: >-
-      {{ __kubernetes_absent | join(', ') }} does not take part in this run. A cluster is restored on all its control planes at once: bring them
-      back, or take them out of the inventory.
+      {{ __kubernetes_absent | join(', ') }} is not part of this run. A restore needs all control plane nodes at once: bring the missing nodes
+      online, or remove them from the inventory.
     quiet: true
   vars:
     __kubernetes_absent: "{{ kubernetes_members | map(attribute='name') | difference(ansible_play_hosts) }}"
   run_once: true
   any_errors_fatal: true
 
-- name: Choose the copy
+- name: Select the backup
   holdfast.platform.restic:
     settings: "{{ __kubernetes_settings }}"
     state: chosen
@@ -22,13 +22,13 @@
   any_errors_fatal: true
   register: __kubernetes_chosen
 
-- name: Remember when it began
+- name: Record the start time and generate the cluster token
   ansible.builtin.set_fact:
     __kubernetes_begin: "{{ now(utc=true).timestamp() }}"
     __kubernetes_token: "{{ kubernetes_cluster_name }}-{{ now(utc=true).strftime('%Y%m%dT%H%M%S') }}"
   run_once: true
 
-- name: Bring the cluster back
+- name: Restore the cluster
   module_defaults:
     holdfast.platform.kubernetes_restore:
       copy: "{{ __kubernetes_chosen.chosen }}"
@@ -40,21 +40,21 @@
     group/holdfast.platform.etcd: "{{ __kubernetes_access | combine({'endpoints': ['https://127.0.0.1:2379']}) }}"
   any_errors_fatal: true
   block:
-    - name: Fetch and check the copy, and make the new data
+    - name: Download and verify the backup, and stage the new data
       holdfast.platform.kubernetes_restore:
         state: prepared
       register: __kubernetes_prepared
 
-    - name: Note when clients lose the cluster
+    - name: Record the start time of the outage
       ansible.builtin.set_fact:
         __kubernetes_outage: "{{ now(utc=true).timestamp() }}"
       run_once: true
 
-    - name: End the API servers
+    - name: Stop the API servers
       holdfast.platform.kubernetes_restore:
         state: closed
 
-    - name: Swap the data of all members of etcd
+    - name: Swap the data of all etcd members
       holdfast.platform.kubernetes_restore:
         state: swapped
       register: __kubernetes_swapped
@@ -63,8 +63,8 @@
       holdfast.platform.kubernetes_restore:
         state: opened
 
-# Keys of the copy's time that are out of use leave with the next run of the site.
-- name: Encrypt with today's key what the copy has under older ones
+# The next deployment removes the backup's retired encryption keys.
+- name: Re-encrypt restored Secrets with the current key
   holdfast.platform.kubernetes_encryption:
     state: rewritten
     server: "{{ __kubernetes_own_server }}"
@@ -73,7 +73,7 @@
   when: __kubernetes_swapped.older_keys
   run_once: true
 
-- name: Record what was done
+- name: Record the results for the audit log
   ansible.builtin.set_fact:
     recorded_figures: # noqa: var-naming[no-role-prefix]
       copy: "{{ __kubernetes_chosen.chosen.id[:8] }}"

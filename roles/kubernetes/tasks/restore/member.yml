@@ -1,6 +1,6 @@
 ---
-# The majority is lost for good. What is left goes on as a cluster of one, and the next run of the site lets others join it.
-- name: Let it go on alone
+# Quorum is permanently lost. The survivor continues as a single-member cluster, and the next deployment joins the other nodes.
+- name: Restart the survivor as a single-member cluster
   holdfast.platform.kubernetes_survivor:
     peers: "{{ __kubernetes_etcd_members | dict2items | rejectattr('key', 'equalto', inventory_hostname) | items2dict }}"
     server: "{{ __kubernetes_own_server }}"
@@ -9,7 +9,7 @@
   when: inventory_hostname == kubernetes_restore_time
   register: __kubernetes_alone
 
-- name: Record what was done
+- name: Record the results for the audit log
   ansible.builtin.set_fact:
     recorded_figures: # noqa: var-naming[no-role-prefix]
       member: "{{ kubernetes_restore_time }}"

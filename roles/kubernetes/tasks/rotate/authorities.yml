@@ -1,5 +1,5 @@
 ---
-- name: Try certificates of the other authorities at this control plane
+- name: Test certificates from the non-signing CAs against this control plane node
   holdfast.platform.kubernetes_authorities:
     state: "{{ {'verified': 'accepted', 'retired': 'refused'}[kubernetes_rotation_phase] }}"
     authorities: "{{ dict(__kubernetes_leaving_authorities | map('regex_replace', '^kubernetes/', '') | zip(__kubernetes_others)) }}"
@@ -9,13 +9,13 @@
     __kubernetes_others: "{{ query('holdfast.platform.secret', *__kubernetes_leaving_authorities, version='others') }}"
   when: kubernetes_rotation_phase != 'drained'
 
-- name: Let pods trust both
+- name: Publish both CAs to pods
   holdfast.platform.kubernetes_authorities:
     state: published
   when: "kubernetes_rotation_phase == 'verified' and 'kubernetes/ca' in __kubernetes_leaving_authorities"
   run_once: true
 
-- name: Wait until every kubelet serves with a certificate of the new one
+- name: Wait for every kubelet to serve a certificate from the new CA
   holdfast.platform.kubernetes_authorities:
     state: served
     nodes: "{{ __kubernetes_nodes }}"

@@ -1,7 +1,7 @@
 ---
-# A node that is down has no program that could use an old token, and its kubelet asks for new ones when it comes back.
-# `run_once` would end the run at the first one, whatever `ignore_unreachable` says.
-- name: See which nodes answer
+# A node that is down runs nothing that could use an old token, and its kubelet requests new tokens when it returns.
+# `run_once` would abort the run at the first unreachable node, regardless of `ignore_unreachable`.
+- name: Check which nodes are reachable
   ansible.builtin.ping:
   loop: "{{ __kubernetes_nodes }}"
   delegate_to: "{{ item }}"
@@ -10,7 +10,7 @@
   any_errors_fatal: false
   register: __kubernetes_answers
 
-- name: Have them signed by the new key
+- name: Replace the tokens that the old key signed
   module_defaults:
     holdfast.platform.kubernetes_tokens:
       old: "{{ __kubernetes_service_account_public[1:] }}"
@@ -18,17 +18,17 @@
   vars:
     __kubernetes_answering: "{{ __kubernetes_answers.results | rejectattr('unreachable', 'defined') | map(attribute='item') }}"
   block:
-    - name: Let kubelets fetch new tokens
+    - name: Make kubelets fetch new tokens
       holdfast.platform.kubernetes_tokens:
         state: asked
       loop: "{{ __kubernetes_answering }}"
       delegate_to: "{{ item }}"
 
-    - name: Make those in Secrets anew
+    - name: Reissue the tokens stored in Secrets
       holdfast.platform.kubernetes_tokens:
         state: reissued
 
-    - name: Wait until programs have read them
+    - name: Wait for workloads to load the new tokens
       holdfast.platform.kubernetes_tokens:
         state: renewed
       loop: "{{ __kubernetes_answering }}"

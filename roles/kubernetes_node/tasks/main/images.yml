@@ -1,5 +1,5 @@
 ---
-- name: Bring the images
+- name: Preload the images
   holdfast.platform.images:
     names: "{{ kubernetes_node_images }}"
     pull: "{{ kubernetes_node_pull }}"

@@ -1,9 +1,9 @@
 ---
-# Beside what is in use. Unpacking images keeps a host busy, and its API server answers late: never on two control planes at once.
-- name: Have what is newer ready
+# The running version is not affected. Unpacking images loads a host and slows its API server, so control plane nodes go one at a time.
+- name: Stage the new version
   throttle: "{{ 1 if inventory_hostname in kubernetes_node_control_planes | map(attribute='name') else 0 }}"
   block:
-    - name: Fetch the programs
+    - name: Download the binaries
       holdfast.platform.artifact:
         state: fetched
         names: [kubernetes]
@@ -11,5 +11,5 @@
         directory: "{{ mirror_directory | default(omit) }}"
         lock: "{{ mirror_lock | default(omit) }}"
 
-    - name: Bring the images
+    - name: Preload the images
       ansible.builtin.import_tasks: main/images.yml

@@ -1,15 +1,15 @@
 ---
-- name: Make sure that there is a cluster
+- name: Require a reachable cluster
   ansible.builtin.assert:
     that: __kubernetes_worker_member.standing == 'joinable'
     fail_msg: >-
-      no API server answers of {{ kubernetes_worker_control_planes | map(attribute='name') | join(', ') }}, so {{ inventory_hostname }} has nothing to join;
-      run the control planes first
+      no API server responds on {{ kubernetes_worker_control_planes | map(attribute='name') | join(', ') }}, so {{ inventory_hostname }} cannot join;
+      deploy the control plane nodes first
     quiet: true
   when: not ansible_check_mode
 
-# Any control plane can; one that is away is left out. `run_once` would end the run then, whatever `ignore_unreachable` says.
-- name: Ask the control planes for identities
+# Any control plane node can issue them, and unreachable ones are skipped. `run_once` would abort the run, regardless of `ignore_unreachable`.
+- name: Request node credentials from the control plane
   holdfast.platform.kubernetes_identity:
     nodes: "{{ __kubernetes_worker_standings | selectattr(1, 'equalto', 'joinable') | map('first') }}"
   loop: "{{ kubernetes_worker_control_planes | map(attribute='name') }}"
@@ -20,7 +20,7 @@
   no_log: true
   register: __kubernetes_worker_answers
 
-- name: Join as the node that the inventory says
+- name: Join the node under its inventory name
   holdfast.platform.kubernetes_member:
     state: joined
     identity: "{{ __kubernetes_worker_answer.identities[inventory_hostname] | default({}) }}"
